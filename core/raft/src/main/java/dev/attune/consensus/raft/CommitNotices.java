@@ -38,11 +38,11 @@ final class CommitNotices {
 
     void applied() {
         appliedNanos = System.nanoTime();
-        owed();
+        onFollowerBehind();
     }
 
     /** Reports that a follower does not know the latest commit yet. */
-    void owed() {
+    void onFollowerBehind() {
         if (!idle.getAsBoolean()) return;
         if (!closeTogether) round.run();
         else if (planned.compareAndSet(false, true)) plan();

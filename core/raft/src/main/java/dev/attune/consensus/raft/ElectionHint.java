@@ -28,7 +28,7 @@ final class ElectionHint {
     private final int usualSpreadMillis;
 
     // Guarded by this.
-    private boolean hurried;
+    private boolean shortened;
     private long round;
 
     /** @param options those that the node was started with */
@@ -41,34 +41,34 @@ final class ElectionHint {
     }
 
     /** Returns the number of members that start an election before this one. */
-    static int place(MemberId self, MemberId lost, Collection<MemberId> voters) {
+    static int rank(MemberId self, MemberId lost, Collection<MemberId> voters) {
         return (int) voters.stream()
                 .filter(each -> !each.equals(lost) && each.value().compareTo(self.value()) < 0)
                 .count();
     }
 
-    synchronized void hurry(int place) {
+    synchronized void shortenTimeout(int rank) {
         int first = Math.max(FIRST_MILLIS_MIN, usualMillis / FIRST_SHARE);
         int turn = Math.max(TURN_MILLIS_MIN, usualMillis / TURN_SHARE);
-        if (hurried || turn >= usualMillis) return;
-        hurried = true;
+        if (shortened || turn >= usualMillis) return;
+        shortened = true;
         long mine = ++round;
         options.getRaftOptions().setMaxElectionDelayMs(first / 4);
-        node.resetElectionTimeoutMs(first + place * turn);
+        node.resetElectionTimeoutMs(first + rank * turn);
         // Its own timer retains the staggered timeout, but it may grant its vote as soon as the first candidate asks.
         options.setElectionTimeoutMs(first);
-        timer.schedule(() -> relax(mine), 2L * usualMillis, TimeUnit.MILLISECONDS);
+        timer.schedule(() -> restoreTimeout(mine), 2L * usualMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Restores the usual timeout, when the group has a leader again or the hint has expired. */
-    synchronized void relax() {
-        if (!hurried) return;
-        hurried = false;
+    synchronized void restoreTimeout() {
+        if (!shortened) return;
+        shortened = false;
         options.getRaftOptions().setMaxElectionDelayMs(usualSpreadMillis);
         node.resetElectionTimeoutMs(usualMillis);
     }
 
-    private synchronized void relax(long whichRound) {
-        if (whichRound == round) relax();
+    private synchronized void restoreTimeout(long whichRound) {
+        if (whichRound == round) restoreTimeout();
     }
 }

@@ -140,7 +140,7 @@ final class MachineAdapter extends StateMachineAdapter {
         try {
             view = machine.freeze();
         } catch (AttuneException e) {
-            done.run(notNow("there is no view of the state", e));
+            done.run(retryLater("there is no view of the state", e));
             return;
         } catch (RuntimeException e) {
             listener.failed("the state machine could not be frozen", e);
@@ -158,7 +158,7 @@ final class MachineAdapter extends StateMachineAdapter {
             Path file = Path.of(writer.getPath(), SNAPSHOT_NAME);
             SnapshotFiles.write(new FileDisk(), file, header, out -> view.writeTo(room.sparing(out)));
         } catch (IOException | RuntimeException e) {
-            done.run(notNow("writing the snapshot failed", e));
+            done.run(retryLater("writing the snapshot failed", e));
             return;
         }
         boolean added = writer.addFile(SNAPSHOT_NAME);
@@ -169,7 +169,7 @@ final class MachineAdapter extends StateMachineAdapter {
      * Returns a retryable status. Only the log's compaction is delayed, until the next snapshot. The library would
      * treat an I/O error as fatal to the member.
      */
-    private static Status notNow(String what, Exception cause) {
+    private static Status retryLater(String what, Exception cause) {
         return new Status(RaftError.EAGAIN, "%s: %s", what, cause.getMessage());
     }
 

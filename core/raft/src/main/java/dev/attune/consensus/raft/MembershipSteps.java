@@ -38,7 +38,7 @@ final class MembershipSteps {
         this.timer = timer;
     }
 
-    CompletableFuture<Void> carryOut(MembershipChange change, Membership now) {
+    CompletableFuture<Void> execute(MembershipChange change, Membership now) {
         if (!running.compareAndSet(false, true))
             return failed(ErrorCode.FAILED_PRECONDITION, "another membership change is under way");
         CompletableFuture<Void> result;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** The library's RPC client, implemented on our transport, which manages the connections. */
 final class PeerRpcClient implements RpcClient {
     // The library's own timeout assumes a fast network.
-    private static final Duration SNAPSHOT_PIECE_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration SNAPSHOT_CHUNK_TIMEOUT = Duration.ofSeconds(60);
 
     private volatile @Nullable PeerNodeOptions settings;
 
@@ -80,7 +80,7 @@ final class PeerRpcClient implements RpcClient {
                         to,
                         RaftLog.SERVICE,
                         RaftMessages.encode((Message) request),
-                        request instanceof GetFileRequest ? SNAPSHOT_PIECE_PATIENCE : Duration.ofMillis(timeoutMs))
+                        request instanceof GetFileRequest ? SNAPSHOT_CHUNK_TIMEOUT : Duration.ofMillis(timeoutMs))
                 // A malformed response counts as a failed call.
                 .thenApply(RaftMessages::decode)
                 .whenComplete((answer, failure) -> {

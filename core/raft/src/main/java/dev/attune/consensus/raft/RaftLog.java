@@ -82,7 +82,7 @@ public final class RaftLog implements ReplicatedLog {
     private final ExecutorService snapshots;
     private final ScheduledExecutorService timer;
     private final AtomicInteger proposals = new AtomicInteger();
-    private final AtomicBoolean snapshotAsked = new AtomicBoolean();
+    private final AtomicBoolean snapshotRequested = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicReference<@Nullable Throwable> startFailure = new AtomicReference<>();
     private volatile boolean starting = true;
@@ -93,7 +93,7 @@ public final class RaftLog implements ReplicatedLog {
         this.options = given.withInitial(FirstVoters.of(log, given.initial()));
         String name = "attune-raft-" + options.self() + "-";
         this.files = new MemberFiles(log, onFatal);
-        this.storage = new DurableLogStorage(files, backlog, this::counts);
+        this.storage = new DurableLogStorage(files, backlog, this::startElectionTimerIfVoter);
         this.meta = new DurableMetaStorage(files);
         this.senders = DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
                 SEND_THREADS, name + "send", SEND_QUEUE, true);
@@ -274,7 +274,7 @@ public final class RaftLog implements ReplicatedLog {
     public CompletableFuture<Void> changeMembership(MembershipChange change) {
         if (node.getNodeState() != State.STATE_LEADER)
             return failed(ErrorCode.NOT_LEADER, "member " + options.self() + " does not lead");
-        return membershipSteps.carryOut(change, status().membership());
+        return membershipSteps.execute(change, status().membership());
     }
 
     @Override
@@ -317,14 +317,14 @@ public final class RaftLog implements ReplicatedLog {
      */
     private CompletableFuture<Long> snapshotUpTo(long applied, int tries) {
         Executor soon = CompletableFuture.delayedExecutor(SNAPSHOT_RETRY_MILLIS, TimeUnit.MILLISECONDS);
-        return askForSnapshot()
+        return requestSnapshot()
                 .thenCompose(index -> index >= applied || tries == 1
                         ? CompletableFuture.completedFuture(index)
                         : CompletableFuture.completedFuture(tries - 1)
                                 .thenComposeAsync(left -> snapshotUpTo(applied, left), soon));
     }
 
-    private CompletableFuture<Long> askForSnapshot() {
+    private CompletableFuture<Long> requestSnapshot() {
         CompletableFuture<Long> result = new CompletableFuture<>();
         node.snapshot(status -> {
             if (status.isOk()) result.complete(adapter.snapshotIndex());
@@ -339,7 +339,7 @@ public final class RaftLog implements ReplicatedLog {
     /** A member is notified of a commit only as far as it has acknowledged, so a late member is notified again. */
     private void acknowledged(MemberId by, AppendEntriesRequest append) {
         acknowledgements.stored(by, append);
-        notices.owed();
+        notices.onFollowerBehind();
     }
 
     private boolean hasFollowers() {
@@ -348,7 +348,7 @@ public final class RaftLog implements ReplicatedLog {
     }
 
     /** Starts the election timer when a membership in which this member votes takes effect. */
-    private void counts(Membership membership) {
+    private void startElectionTimerIfVoter(Membership membership) {
         if (starting || !membership.voters().contains(options.self())) return;
         background(() -> ElectionTimer.start(node));
     }
@@ -357,7 +357,7 @@ public final class RaftLog implements ReplicatedLog {
         if (closed.get()) return;
         background(() -> {
             if (node.getNodeState() == State.STATE_FOLLOWER && leader().equals(Optional.of(member)))
-                hint.hurry(ElectionHint.place(
+                hint.shortenTimeout(ElectionHint.rank(
                         options.self(), member, status().membership().voters()));
         });
     }
@@ -402,7 +402,7 @@ public final class RaftLog implements ReplicatedLog {
         @Override
         public void leading(long term) {
             leads = true;
-            background(() -> hint.relax());
+            background(() -> hint.restoreTimeout());
         }
 
         @Override
@@ -414,7 +414,7 @@ public final class RaftLog implements ReplicatedLog {
         @Override
         public void following() {
             background(node::awaitObservation);
-            background(() -> hint.relax());
+            background(() -> hint.restoreTimeout());
         }
 
         @Override
@@ -426,8 +426,8 @@ public final class RaftLog implements ReplicatedLog {
         public void appended(boolean snapshotDue) {
             backlog.releaseUpTo(adapter.applied());
             if (leads && hasFollowers()) notices.applied();
-            if (!snapshotDue || !snapshotAsked.compareAndSet(false, true)) return;
-            background(() -> snapshot().whenComplete((index, failure) -> snapshotAsked.set(false)));
+            if (!snapshotDue || !snapshotRequested.compareAndSet(false, true)) return;
+            background(() -> snapshot().whenComplete((index, failure) -> snapshotRequested.set(false)));
         }
 
         @Override

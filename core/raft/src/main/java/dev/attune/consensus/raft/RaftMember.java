@@ -134,7 +134,7 @@ public final class RaftMember implements ReplicatedLog {
         rejoin = new Rejoin(options.directory(), others, plan, calls, new Rejoin.Member() {
             @Override
             public void follow() throws IOException {
-                followAnew();
+                startAsNewMember();
             }
 
             @Override
@@ -145,7 +145,7 @@ public final class RaftMember implements ReplicatedLog {
         rejoin.start();
     }
 
-    private synchronized void followAnew() throws IOException {
+    private synchronized void startAsNewMember() throws IOException {
         if (closed || log != null) return;
         log = RaftLog.start(asNewcomer(), disk, machine, transport, onFatal);
     }
@@ -314,7 +314,7 @@ public final class RaftMember implements ReplicatedLog {
         try {
             Rejoin running = rejoin;
             if (log == null) throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "this member's log is damaged");
-            if (running == null || !running.goOn()) {
+            if (running == null || !running.resume()) {
                 RejoinPlan plan = new RejoinPlan(Step.JOINING, Part.VOTER);
                 plan.write(options.directory());
                 rejoin(plan);

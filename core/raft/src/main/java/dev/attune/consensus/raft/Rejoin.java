@@ -49,8 +49,8 @@ final class Rejoin {
     // Guarded by this.
     private RejoinPlan plan;
     private boolean stopped;
-    private boolean forgotten;
-    private @Nullable CompletableFuture<Byte> underWay;
+    private boolean abandoned;
+    private @Nullable CompletableFuture<Byte> pendingCall;
     private @Nullable String loggedProblem;
 
     /** The member that rejoins. */
@@ -88,18 +88,18 @@ final class Rejoin {
     /** Abandons the plan, unless the member's files are corrupt, in which case it has no alternative. */
     synchronized void forget() {
         if (plan.step() != Step.JOINING) return;
-        forgotten = true;
+        abandoned = true;
         notifyAll();
     }
 
     /** Cancels {@link #forget}, and returns whether the plan is still in progress. */
-    synchronized boolean goOn() {
-        if (!ended) forgotten = false;
+    synchronized boolean resume() {
+        if (!ended) abandoned = false;
         return !ended;
     }
 
-    private synchronized boolean givenUp() throws IOException {
-        if (!forgotten) return false;
+    private synchronized boolean endIfAbandoned() throws IOException {
+        if (!abandoned) return false;
         RejoinPlan.delete(directory);
         ended = true;
         return true;
@@ -115,7 +115,7 @@ final class Rejoin {
         CompletableFuture<Byte> waiting;
         synchronized (this) {
             stopped = true;
-            waiting = underWay;
+            waiting = pendingCall;
             notifyAll();
         }
         if (waiting != null) waiting.cancel(false);
@@ -133,7 +133,7 @@ final class Rejoin {
 
     private void run() {
         try {
-            while (!step()) if (!pause() || givenUp()) return;
+            while (!step()) if (!pause() || endIfAbandoned()) return;
             end();
             LOG.info("event=rejoined part={}", plan().wanted());
         } catch (IOException | RuntimeException e) {
@@ -144,7 +144,7 @@ final class Rejoin {
     private synchronized boolean pause() {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
         while (!stopped) {
-            if (forgotten) return true;
+            if (abandoned) return true;
             long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
             if (left <= 0) return true;
             try {
@@ -168,7 +168,7 @@ final class Rejoin {
         switch (now.step()) {
             case LEAVING -> {
                 if (now.wanted() == Part.NONE) {
-                    Part part = ask();
+                    Part part = queryRole();
                     if (part == Part.NONE)
                         throw new IOException("this member was removed from its cluster while its log was damaged;"
                                 + " start it with an empty data directory under another name");
@@ -178,12 +178,12 @@ final class Rejoin {
                 }
             }
             case CLEARING -> {
-                putAside();
+                moveFilesAside();
                 advance(new RejoinPlan(Step.JOINING, now.wanted()));
             }
             case JOINING -> {
                 member.follow();
-                Part part = ask();
+                Part part = queryRole();
                 if (part == null) return false;
                 if (part.compareTo(now.wanted()) >= 0) return true;
                 succeeds(part == Part.NONE ? RejoinCalls.JOIN : RejoinCalls.VOTE);
@@ -192,7 +192,7 @@ final class Rejoin {
         return false;
     }
 
-    private @Nullable Part ask() {
+    private @Nullable Part queryRole() {
         Byte answer = call(RejoinCalls.ASK);
         return answer == null ? null : Part.values()[answer];
     }
@@ -209,7 +209,7 @@ final class Rejoin {
             CompletableFuture<Byte> answer = calls.call(other, kind);
             synchronized (this) {
                 if (stopped) return null;
-                underWay = answer;
+                pendingCall = answer;
             }
             try {
                 return answer.get(ANSWER_SECONDS, TimeUnit.SECONDS);
@@ -237,7 +237,7 @@ final class Rejoin {
     }
 
     /** Moves the log and the snapshots aside, replacing those of an earlier recovery. Idempotent. */
-    private void putAside() throws IOException {
+    private void moveFilesAside() throws IOException {
         Path aside = directory.resolve(ASIDE);
         Files.createDirectories(aside);
         for (String name : List.of(RaftLog.LOG_DIRECTORY, NodeSettings.SNAPSHOT_DIRECTORY)) {

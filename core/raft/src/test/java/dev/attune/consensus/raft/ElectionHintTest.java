@@ -28,7 +28,7 @@ final class ElectionHintTest {
         List<MemberId> voters = Stream.of("d", "b", "a", "c").map(MemberId::new).toList();
 
         assertThat(Stream.of("a", "c", "d")
-                        .map(each -> ElectionHint.place(new MemberId(each), new MemberId("b"), voters)))
+                        .map(each -> ElectionHint.rank(new MemberId(each), new MemberId("b"), voters)))
                 .containsExactly(0, 1, 2);
     }
 
@@ -37,15 +37,15 @@ final class ElectionHintTest {
         Member first = new Member();
         Member second = new Member();
 
-        first.hint.hurry(0);
-        second.hint.hurry(1);
+        first.hint.shortenTimeout(0);
+        second.hint.shortenTimeout(1);
 
         int firstAtTheLatest =
                 first.timeouts.get(0) + first.options.getRaftOptions().getMaxElectionDelayMs();
         assertThat(second.timeouts.get(0)).isGreaterThan(2 * firstAtTheLatest).isLessThan(USUAL_MILLIS / 4);
         assertThat(second.options.getElectionTimeoutMs()).isEqualTo(first.timeouts.get(0));
 
-        second.hint.relax();
+        second.hint.restoreTimeout();
 
         assertThat(second.options.getElectionTimeoutMs()).isEqualTo(USUAL_MILLIS);
     }

@@ -50,7 +50,7 @@ final class MembershipStepsTest {
             MembershipSteps steps = new MembershipSteps(nodeThatLooksAtTheNextEntryOnly(), timer);
             Membership now = new Membership(new TreeSet<>(Set.of(A)), new TreeSet<>(Set.of(D)));
 
-            steps.carryOut(new MembershipChange.Promote(D), now).get(20, TimeUnit.SECONDS);
+            steps.execute(new MembershipChange.Promote(D), now).get(20, TimeUnit.SECONDS);
         } finally {
             // Nothing is appended any more once the promotion has ended.
             assertThat(timer.shutdownNow()).isEqualTo(List.of());

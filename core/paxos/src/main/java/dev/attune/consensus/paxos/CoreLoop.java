@@ -86,7 +86,7 @@ final class CoreLoop {
             tick();
             while (!stopped) {
                 Input first = inbox.poll(nextTick - System.nanoTime(), TimeUnit.NANOSECONDS);
-                if (first != null) turn(first);
+                if (first != null) runIteration(first);
                 if (System.nanoTime() - nextTick >= 0) tick();
                 listener.stepped();
             }
@@ -103,7 +103,7 @@ final class CoreLoop {
         step(new Input.Tick(TimeUnit.NANOSECONDS.toMillis(now - begin)));
     }
 
-    private void turn(Input first) {
+    private void runIteration(Input first) {
         List<Input> inputs = new ArrayList<>();
         inputs.add(first);
         inbox.drainTo(inputs, DRAIN_MAX);
@@ -119,7 +119,7 @@ final class CoreLoop {
         if (stopped) return;
         Effects effects = core.step(input);
         for (Effects.Outgoing each : effects.sendNow()) sender.accept(each);
-        note(effects);
+        trackAppends(effects);
         if (!effects.writes().isEmpty() || !effects.sendOnceDurable().isEmpty()) disk.submit(effects);
         if (input instanceof Input.Persisted persisted)
             while (!undurable.isEmpty() && undurable.peekFirst().step() <= persisted.step()) undurable.removeFirst();
@@ -129,7 +129,7 @@ final class CoreLoop {
         for (Fact fact : effects.facts()) listener.fact(fact);
     }
 
-    private void note(Effects effects) {
+    private void trackAppends(Effects effects) {
         long lowest = Long.MAX_VALUE;
         for (Effects.Write write : effects.writes())
             if (write instanceof Effects.Write.Append append)

@@ -55,7 +55,7 @@ final class DiskLoop {
                 group.add(queue.take());
                 queue.drainTo(group, GROUP_MAX);
                 boolean stop = group.remove(STOP);
-                carryOut(group);
+                persist(group);
                 if (stop) return;
             }
         } catch (InterruptedException e) {
@@ -65,7 +65,7 @@ final class DiskLoop {
         }
     }
 
-    private void carryOut(List<Effects> group) throws IOException {
+    private void persist(List<Effects> group) throws IOException {
         if (group.isEmpty()) return;
         List<Effects.Write> writes = new ArrayList<>();
         for (Effects effects : group) writes.addAll(effects.writes());

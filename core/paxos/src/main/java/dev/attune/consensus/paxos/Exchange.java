@@ -52,7 +52,7 @@ final class Exchange {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int SNAPSHOT_CHUNK_BYTES = 512 << 10;
     // Allows for slow links. An unresponsive link fails the call sooner.
-    private static final Duration CHUNK_PATIENCE = Duration.ofSeconds(60);
+    private static final Duration CHUNK_TIMEOUT = Duration.ofSeconds(60);
 
     private final int service;
     private final String group;
@@ -187,7 +187,7 @@ final class Exchange {
         try {
             if (index <= applied.getAsLong()) return;
             if (skipper != null) {
-                skipper.skip(index, ConfigurationCodec.decode(ask(from, BASE, index, 0)));
+                skipper.skip(index, ConfigurationCodec.decode(call(from, BASE, index, 0)));
                 return;
             }
             copy(from, index, size);
@@ -207,7 +207,7 @@ final class Exchange {
     private void copy(MemberId from, long index, long size) throws IOException {
         try (var out = Files.newOutputStream(incoming)) {
             for (long at = 0; at < size; ) {
-                byte[] bytes = ask(from, CHUNK, index, at);
+                byte[] bytes = call(from, CHUNK, index, at);
                 if (bytes.length == 0 || bytes.length > size - at)
                     throw new IOException("snapshot " + index + ": " + bytes.length + " bytes at " + at);
                 out.write(bytes);
@@ -216,13 +216,13 @@ final class Exchange {
         }
     }
 
-    private byte[] ask(MemberId from, int kind, long index, long number) throws IOException {
+    private byte[] call(MemberId from, int kind, long index, long number) throws IOException {
         byte[] request =
                 new Encoder().byteValue(kind).varint(index).varint(number).toArray();
         try {
             return transport
-                    .call(from, service, request, CHUNK_PATIENCE)
-                    .get(2 * CHUNK_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                    .call(from, service, request, CHUNK_TIMEOUT)
+                    .get(2 * CHUNK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

@@ -67,7 +67,7 @@ final class MemberStorage implements AutoCloseable {
         boolean others = !options.initial().voters().equals(new TreeSet<>(List.of(options.self())));
         boolean begun = Files.isDirectory(logDirectory);
         if (!begun && options.begun() && !Files.exists(mark(directory))) {
-            refuseAlone(others, "the log " + logDirectory + " is gone, though this member took part before", null);
+            requireOtherMembers(others, "the log " + logDirectory + " is gone, though this member took part before", null);
             setMark(directory);
         }
         SnapshotFiles snapshots = SnapshotFiles.open(directory.resolve("snapshots"));
@@ -76,10 +76,10 @@ final class MemberStorage implements AutoCloseable {
             String gap = gap(log, snapshots);
             if (gap == null) return new MemberStorage(directory, log, snapshots, Files.exists(mark(directory)));
             log.close();
-            refuseAlone(others, gap, null);
+            requireOtherMembers(others, gap, null);
             LOG.error("event=damaged reason=\"{}\"", gap);
         } catch (DamagedLogException e) {
-            refuseAlone(others, String.valueOf(e.getMessage()), e);
+            requireOtherMembers(others, String.valueOf(e.getMessage()), e);
             LOG.error("event=damaged reason=\"{}\" next=\"learn from the others\"", e.getMessage());
         }
         setMark(directory);
@@ -88,7 +88,7 @@ final class MemberStorage implements AutoCloseable {
         return new MemberStorage(directory, fresh, snapshots, true);
     }
 
-    private static void refuseAlone(boolean others, String reason, @Nullable IOException cause) throws IOException {
+    private static void requireOtherMembers(boolean others, String reason, @Nullable IOException cause) throws IOException {
         if (others) return;
         throw new IOException(
                 reason + ". No other voter is known to learn from. Start again in an empty data directory with the"
@@ -239,7 +239,7 @@ final class MemberStorage implements AutoCloseable {
                 records.add(PaxosRecordCodec.encode(append.entry()));
             } else {
                 append(records);
-                other(write);
+                writeNonAppend(write);
             }
         }
         append(records);
@@ -252,20 +252,20 @@ final class MemberStorage implements AutoCloseable {
         records.clear();
     }
 
-    private void other(Effects.Write write) throws IOException {
+    private void writeNonAppend(Effects.Write write) throws IOException {
         if (write instanceof Effects.Write.SetPromised promise) {
             log.setRegister(PROMISED, PaxosRecordCodec.ballot(promise.ballot()));
         } else if (write instanceof Effects.Write.SetChosen chosen) {
             log.setRegister(CHOSEN, PaxosRecordCodec.slot(chosen.slot()));
         } else if (write instanceof Effects.Write.CutHead cut) {
-            cut(cut.slot());
+            truncateHead(cut.slot());
         } else if (write instanceof Effects.Write.CutWitness cut) {
             log.setRegister(BASE, PaxosRecordCodec.base(cut.slot(), cut.configuration()));
-            cut(cut.slot());
+            truncateHead(cut.slot());
         }
     }
 
-    private void cut(long slot) throws IOException {
+    private void truncateHead(long slot) throws IOException {
         DurableLog.Bounds bounds = log.bounds();
         if (slot >= bounds.first()) log.truncate(slot + 1, Math.max(bounds.last(), slot));
     }

@@ -71,7 +71,7 @@ public final class PaxosLog implements ReplicatedLog {
     private final ExecutorService background;
     private final ExecutorService snapshots;
     private final PendingRequests requests = new PendingRequests();
-    private final AtomicBoolean snapshotAsked = new AtomicBoolean();
+    private final AtomicBoolean snapshotRequested = new AtomicBoolean();
     private final SnapshotPace pace;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -103,11 +103,11 @@ public final class PaxosLog implements ReplicatedLog {
         String name = "attune-paxos-" + options.self() + "-";
         SecureRandom random = new SecureRandom();
         MemberStorage.Start start = storage.recover(options.initial(), random.nextLong());
-        String misfit = misfit(start.recovered().configuration());
-        if (misfit != null) throw new IOException(misfit);
+        String mismatch = findRoleMismatch(start.recovered().configuration());
+        if (mismatch != null) throw new IOException(mismatch);
         CoreOptions coreOptions = createCoreOptions(options);
         this.core = new PaxosCore(coreOptions, start.recovered(), new SplittableRandom(random.nextLong()));
-        this.view = look();
+        this.view = captureView();
         this.background = Executors.newFixedThreadPool(EXCHANGE_THREADS, threads(name + "exchange"));
         this.snapshots = Executors.newSingleThreadExecutor(threads(name + "snapshot"));
         this.pace = new SnapshotPace(options.snapshotEntries(), options.snapshotBytes(), machine::stateBytes);
@@ -189,7 +189,7 @@ public final class PaxosLog implements ReplicatedLog {
      * Returns an error message if the configuration and this member disagree on whether it is a witness; otherwise
      * null.
      */
-    private @Nullable String misfit(Configuration members) {
+    private @Nullable String findRoleMismatch(Configuration members) {
         MemberId self = options.self();
         if (!members.contains(self) || members.isWitness(self) == witness) return null;
         return witness
@@ -198,7 +198,7 @@ public final class PaxosLog implements ReplicatedLog {
                 : "member " + self + " is a witness of its group, which keeps no state; start it as one";
     }
 
-    private View look() {
+    private View captureView() {
         return new View(
                 core.role(),
                 core.leader(),
@@ -217,7 +217,7 @@ public final class PaxosLog implements ReplicatedLog {
             boolean full = storage.lowOnSpace();
             if (bytes.length > 0 && bytes[0] >= Exchange.OFFER && bytes[0] <= Exchange.BASE)
                 return full && bytes[0] == Exchange.OFFER ? noSpace() : exchange.handle(from, bytes);
-            Message message = Arrivals.check(from, MessageCodec.decode(bytes), options.self(), view.round());
+            Message message = PeerMessageValidator.check(from, MessageCodec.decode(bytes), options.self(), view.round());
             Message heard = full || applies.isBacklogFull() ? message.withoutEntries() : message;
             if (heard != null && loop.waiting() < INBOX_MAX && !stopped()) loop.submit(new Input.Received(from, heard));
             return CompletableFuture.completedFuture(new byte[0]);
@@ -426,8 +426,8 @@ public final class PaxosLog implements ReplicatedLog {
         @Override
         public void applied(long entriesSinceSnapshot, long bytesSinceSnapshot) {
             if (witness || !pace.due(entriesSinceSnapshot, bytesSinceSnapshot)) return;
-            if (!snapshotAsked.compareAndSet(false, true)) return;
-            snapshot().whenComplete((index, failure) -> snapshotAsked.set(false));
+            if (!snapshotRequested.compareAndSet(false, true)) return;
+            snapshot().whenComplete((index, failure) -> snapshotRequested.set(false));
         }
 
         @Override
@@ -463,8 +463,8 @@ public final class PaxosLog implements ReplicatedLog {
         }
 
         private void configured(Fact.ConfigurationChanged changed) {
-            String misfit = misfit(changed.configuration());
-            if (misfit != null) PaxosLog.this.fail("it was added as another kind of member", new IOException(misfit));
+            String mismatch = findRoleMismatch(changed.configuration());
+            if (mismatch != null) PaxosLog.this.fail("it was added as another kind of member", new IOException(mismatch));
             applies.configuration(changed.slot(), changed.configuration());
         }
 
@@ -483,7 +483,7 @@ public final class PaxosLog implements ReplicatedLog {
 
         @Override
         public void stepped() {
-            View next = look();
+            View next = captureView();
             if (!next.equals(view)) view = next;
         }
 

@@ -29,13 +29,13 @@ final class Acceptor {
 
     void onPrepare(MemberId from, Message.Prepare prepare) {
         Ballot ballot = prepare.ballot();
-        if (state.damaged || !refusedUnlessObeyed(from, ballot)) return;
+        if (state.damaged || !admitBallot(from, ballot)) return;
         if (!ballot.equals(state.promised)) {
             stepDown.run();
             follow(Optional.empty());
             state.promise(ballot);
         }
-        state.deadline = state.now + state.spread(state.options.electionMillis());
+        state.deadline = state.now + state.addJitter(state.options.electionMillis());
         long chosen = state.ledger.chosen();
         long last = state.ledger.last();
         List<Entry> entries = chosen >= prepare.from() ? List.of() : state.ledger.page(prepare.from(), last);
@@ -43,9 +43,9 @@ final class Acceptor {
     }
 
     /** Rejects the message and returns false if a higher ballot was promised. */
-    private boolean refusedUnlessObeyed(MemberId from, Ballot ballot) {
-        state.saw(ballot);
-        if (ballot.obeyedAfter(state.promised)) return true;
+    private boolean admitBallot(MemberId from, Ballot ballot) {
+        state.observeRound(ballot);
+        if (ballot.isAcceptableAfter(state.promised)) return true;
         if (ballot.round() == state.promised.round()) state.out.reached(CoverageMarker.SAME_ROUND_REFUSED);
         state.out.send(from, new Message.Nack(ballot, state.promised));
         return false;
@@ -58,7 +58,7 @@ final class Acceptor {
 
     void onAccept(MemberId from, Message.Accept accept) {
         Ballot ballot = accept.ballot();
-        if (!refusedUnlessObeyed(from, ballot)) return;
+        if (!admitBallot(from, ballot)) return;
         if (!state.leader.equals(Optional.of(from)) || state.role != PaxosRole.FOLLOWER) lastSeq = 0;
         if (!ballot.equals(state.promised)) {
             stepDown.run();
@@ -67,7 +67,7 @@ final class Acceptor {
         }
         follow(Optional.of(from));
         state.leaderHeard = state.now;
-        state.deadline = state.now + state.spread(state.options.electionMillis());
+        state.deadline = state.now + state.addJitter(state.options.electionMillis());
         lastSeq = Math.max(lastSeq, accept.seq());
         state.count(ballot);
         take(from, accept);
@@ -120,7 +120,7 @@ final class Acceptor {
             ledger.choose(entry.slot());
         }
         if (ledger.chosen() == before) return;
-        state.countOn();
+        state.advanceHeld();
         if (ledger.chosen() < learn.chosen()) state.out.send(from, new Message.Fetch(ledger.chosen() + 1));
         else if (state.leader.equals(Optional.of(from)))
             state.out.send(from, new Message.Missing(state.current, lastSeq, state.held + 1));

@@ -31,9 +31,9 @@ final class Election {
     private long from;
     // The step with which this member's own promise is written; 0 once that is durable.
     private long ownPromiseStep;
-    private long lastAsked;
-    private @Nullable MemberId teacher;
-    private long teacherChosen;
+    private long lastRequestTime;
+    private @Nullable MemberId catchUpSource;
+    private long catchUpSourceChosen;
 
     Election(MemberState state) {
         this.state = state;
@@ -61,14 +61,14 @@ final class Election {
         collecting = false;
         granted.clear();
         granted.add(state.self);
-        state.deadline = state.now + state.spread(Math.max(1, state.options.electionMillis() / 2));
+        state.deadline = state.now + state.addJitter(Math.max(1, state.options.electionMillis() / 2));
         if (state.configuration().quorums().phase1(granted)) return true;
         sendProbes();
         return false;
     }
 
     private void sendProbes() {
-        lastAsked = state.now;
+        lastRequestTime = state.now;
         Ballot next = new Ballot(state.seenRound + 1, state.self.value());
         for (MemberId voter : state.otherVoters())
             if (!granted.contains(voter)) state.out.send(voter, new Message.Probe(next));
@@ -91,7 +91,7 @@ final class Election {
 
     /** Handles a probe reply. Returns true once a quorum supports the election. */
     boolean onProbeReply(MemberId voter, Message.ProbeReply reply) {
-        state.saw(reply.promised());
+        state.observeRound(reply.promised());
         boolean probing = state.role == PaxosRole.PROBING;
         boolean missesLeader = probing || (state.role == PaxosRole.FOLLOWER && state.leader.isEmpty());
         if (missesLeader && reply.chosen() > state.ledger.chosen()) {
@@ -114,7 +114,7 @@ final class Election {
         ownPromiseStep = state.out.step();
         state.role = PaxosRole.PREPARING;
         state.leader = java.util.Optional.empty();
-        state.deadline = state.now + state.spread(state.options.electionMillis());
+        state.deadline = state.now + state.addJitter(state.options.electionMillis());
         begin();
         // Once another member knows the ballot, it must never be reused, even after a crash.
         for (MemberId voter : state.otherVoters()) state.out.sendOnceDurable(voter, new Message.Prepare(ballot, from));
@@ -123,7 +123,7 @@ final class Election {
     /** Repeats phase 1 with the same ballot, from the first unchosen slot and under the active configuration. */
     void prepareAgain() {
         begin();
-        ask();
+        sendRequests();
     }
 
     private void begin() {
@@ -131,26 +131,26 @@ final class Election {
         from = state.ledger.chosen() + 1;
         promises.clear();
         merged.clear();
-        teacher = null;
-        teacherChosen = 0;
-        lastAsked = state.now;
+        catchUpSource = null;
+        catchUpSourceChosen = 0;
+        lastRequestTime = state.now;
     }
 
-    private void ask() {
-        lastAsked = state.now;
+    private void sendRequests() {
+        lastRequestTime = state.now;
         if (ownPromiseStep != 0) return;
         for (MemberId voter : state.otherVoters()) {
             Pages pages = promises.get(voter);
             if (pages == null) state.out.send(voter, new Message.Prepare(ballot, from));
             else if (!pages.complete) state.out.send(voter, new Message.Prepare(ballot, pages.next));
         }
-        if (teacher != null) state.out.send(teacher, new Message.Fetch(state.ledger.chosen() + 1));
+        if (catchUpSource != null) state.out.send(catchUpSource, new Message.Fetch(state.ledger.chosen() + 1));
     }
 
     /** Repeats a probe or a prepare, which may have been lost. */
     void tick() {
-        if (state.now - lastAsked < state.options.heartbeatMillis()) return;
-        if (collecting()) ask();
+        if (state.now - lastRequestTime < state.options.heartbeatMillis()) return;
+        if (collecting()) sendRequests();
         else if (state.role == PaxosRole.PROBING) sendProbes();
     }
 
@@ -180,16 +180,16 @@ final class Election {
     }
 
     private void learnFrom(MemberId voter, long chosen) {
-        if (chosen <= teacherChosen && teacher != null) return;
+        if (chosen <= catchUpSourceChosen && catchUpSource != null) return;
         state.out.reached(CoverageMarker.PROPOSER_LEARNT_FIRST);
-        teacher = voter;
-        teacherChosen = chosen;
+        catchUpSource = voter;
+        catchUpSourceChosen = chosen;
         state.out.send(voter, new Message.Fetch(state.ledger.chosen() + 1));
     }
 
     /** Call this when more slots are chosen. Restarts phase 1 once all reported chosen entries have been learned. */
     void onLearnt() {
-        if (collecting() && state.ledger.chosen() >= Math.max(from, teacherChosen)) prepareAgain();
+        if (collecting() && state.ledger.chosen() >= Math.max(from, catchUpSourceChosen)) prepareAgain();
     }
 
     /** Returns whether a quorum has sent complete promises. */

@@ -267,7 +267,7 @@ final class Leadership {
 
     /** Returns false if this member must step down because it has lost contact with a quorum. */
     boolean tick() {
-        if (!replication.hearsQuorumSince(state.now - 2 * state.options.electionMillis())) {
+        if (!replication.hasQuorumContactSince(state.now - 2 * state.options.electionMillis())) {
             state.out.reached(CoverageMarker.STEPPED_DOWN_WITHOUT_QUORUM);
             return false;
         }

@@ -178,7 +178,7 @@ final class Ledger {
     }
 
     /** Forces a durable write of the chosen watermark in this step, because another member will depend on it. */
-    void assureChosen() {
+    void forceChosenWrite() {
         chosenUnwritten = true;
         changeUnwritten = true;
     }

@@ -83,18 +83,18 @@ final class MemberState {
     }
 
     /** Returns a random duration between {@code millis} and twice that. */
-    long spread(long millis) {
+    long addJitter(long millis) {
         return millis + jitter.nextLong(millis);
     }
 
-    void saw(Ballot ballot) {
+    void observeRound(Ballot ballot) {
         seenRound = Math.max(seenRound, ballot.round());
     }
 
     /** Promises to reject all ballots below {@code ballot}. */
     void promise(Ballot ballot) {
         promised = ballot;
-        saw(ballot);
+        observeRound(ballot);
         out.write(new Effects.Write.SetPromised(ballot));
     }
 
@@ -104,11 +104,11 @@ final class MemberState {
             current = ballot;
             held = ledger.chosen();
         }
-        countOn();
+        advanceHeld();
     }
 
     /** Advances {@link #held} over the chosen slots, and over following entries of the current ballot. */
-    void countOn() {
+    void advanceHeld() {
         held = Math.max(held, ledger.chosen());
         while (!current.equals(Ballot.ZERO) && ledger.ballotAt(held + 1).equals(current)) held++;
     }

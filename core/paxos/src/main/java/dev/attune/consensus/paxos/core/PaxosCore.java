@@ -128,7 +128,7 @@ public final class PaxosCore {
         if (state.role == PaxosRole.FOLLOWER) return;
         state.role = PaxosRole.FOLLOWER;
         state.leader = Optional.empty();
-        state.deadline = state.now + state.spread(state.options.electionMillis());
+        state.deadline = state.now + state.addJitter(state.options.electionMillis());
     }
 
     private void tick(long nowMillis) {
@@ -149,7 +149,7 @@ public final class PaxosCore {
         if (state.promiseUnwritten) state.promise(state.promised);
         // A leader may exist. A starting member must not help to depose it before its heartbeat can arrive.
         state.leaderHeard = state.now;
-        state.deadline = state.now + state.spread(state.options.electionMillis());
+        state.deadline = state.now + state.addJitter(state.options.electionMillis());
         boolean alone = state.configuration().quorums().phase1(List.of(state.self));
         if (alone) state.deadline = state.now;
     }
@@ -166,7 +166,7 @@ public final class PaxosCore {
      * before the remaining members learned of that. It is then the only one that can notify them.
      */
     private void waitForOthers() {
-        state.deadline = state.now + state.spread(state.options.electionMillis());
+        state.deadline = state.now + state.addJitter(state.options.electionMillis());
         if (!state.damaged && state.ledger.chosen() > 0) election.notifyVoters();
     }
 
@@ -176,7 +176,7 @@ public final class PaxosCore {
     }
 
     private void received(MemberId from, Message message) {
-        if (from.equals(state.self) || !owned(from, message)) return;
+        if (from.equals(state.self) || !isBallotOwner(from, message)) return;
         if (message instanceof Message.Accept accept) acceptor.onAccept(from, accept);
         else if (message instanceof Message.Prepare prepare) acceptor.onPrepare(from, prepare);
         else if (message instanceof Message.Learn learn) acceptor.onLearn(from, learn);
@@ -200,7 +200,7 @@ public final class PaxosCore {
     }
 
     /** Returns whether the sender owns the ballot that its message proposes in. */
-    private static boolean owned(MemberId from, Message message) {
+    private static boolean isBallotOwner(MemberId from, Message message) {
         Ballot named = null;
         if (message instanceof Message.Accept accept) named = accept.ballot();
         else if (message instanceof Message.Prepare prepare) named = prepare.ballot();
@@ -215,7 +215,7 @@ public final class PaxosCore {
     }
 
     private void nack(Message.Nack nack) {
-        state.saw(nack.promised());
+        state.observeRound(nack.promised());
         boolean mine = state.role != PaxosRole.FOLLOWER
                 && state.role != PaxosRole.PROBING
                 && nack.refused().equals(election.ballot());
@@ -225,7 +225,7 @@ public final class PaxosCore {
         // Two members took the same round and refuse each other. Only one retries early, so they cannot collide again.
         boolean splitVote = nack.promised().round() == nack.refused().round();
         if (splitVote && nack.refused().compareTo(nack.promised()) > 0)
-            state.deadline = state.now + state.spread(state.options.heartbeatMillis());
+            state.deadline = state.now + state.addJitter(state.options.heartbeatMillis());
     }
 
     private void takeOver(Message.TakeOver take) {
@@ -275,7 +275,7 @@ public final class PaxosCore {
         if (state.role != PaxosRole.FOLLOWER || !awaited.equals(member.value())) return;
         state.leader = Optional.empty();
         state.leaderHeard = state.now - state.options.electionMillis();
-        long soon = state.now + state.spread(state.options.heartbeatMillis());
+        long soon = state.now + state.addJitter(state.options.heartbeatMillis());
         state.deadline = Math.min(state.deadline, soon);
     }
 
@@ -291,7 +291,7 @@ public final class PaxosCore {
         state.settled = Math.max(state.settled, installed.slot());
         if (installed.slot() <= state.ledger.chosen()) return;
         state.ledger.install(installed.slot(), installed.configuration(), new Effects.Write.CutHead(installed.slot()));
-        state.countOn();
+        state.advanceHeld();
     }
 
     private void snapshotSkipped(Input.SnapshotSkipped skipped) {
@@ -299,7 +299,7 @@ public final class PaxosCore {
         if (slot <= state.ledger.chosen()) return;
         Configuration configuration = skipped.configuration();
         state.ledger.install(slot, configuration, new Effects.Write.CutWitness(slot, configuration));
-        state.countOn();
+        state.advanceHeld();
         repair.skippedTo(slot);
     }
 

@@ -43,27 +43,27 @@ final class ReadRounds {
         configuration = state.configuration();
         slot = state.ledger.chosen();
         seq = replication.seq() + 1;
-        if (!enough()) replication.confirm();
+        if (!isConfirmed()) replication.confirm();
         check();
     }
 
     /** Restarts the round under the active configuration, because removed members may never confirm. */
-    private void beginAnew() {
+    private void restartRound() {
         List<Read> all = new ArrayList<>(running);
         all.addAll(waiting);
         waiting = all;
         begin();
     }
 
-    private boolean enough() {
+    private boolean isConfirmed() {
         return configuration.quorums().meetsEveryPhase1(replication.confirmed(seq));
     }
 
     /** To be called when a follower confirmed. */
     void check() {
         if (!running.isEmpty()
-                && configuration.number() != state.configuration().number()) beginAnew();
-        while (!running.isEmpty() && enough()) {
+                && configuration.number() != state.configuration().number()) restartRound();
+        while (!running.isEmpty() && isConfirmed()) {
             List<Read> done = running;
             running = new ArrayList<>();
             for (Read read : done) answer(read, slot);

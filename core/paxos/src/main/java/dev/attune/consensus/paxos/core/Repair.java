@@ -65,7 +65,7 @@ final class Repair {
 
     void onAsk(MemberId from, Message.RepairAsk ask) {
         if (state.damaged) return;
-        state.ledger.assureChosen();
+        state.ledger.forceChosenWrite();
         state.out.sendOnceDurable(
                 from,
                 new Message.RepairAnswer(ask.nonce(), state.promised, state.ledger.last(), state.ledger.chosen()));

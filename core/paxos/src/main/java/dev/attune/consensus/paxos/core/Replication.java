@@ -39,11 +39,11 @@ final class Replication {
         private long announcedChosen;
         // Whether it lacks entries that are not in memory. It is sent no entries until it reports that it has those.
         private boolean lagging;
-        private long lacks;
-        private long lacksSince;
-        private final Deque<Sent> underWay = new ArrayDeque<>();
-        private long slotsUnderWay;
-        private long bytesUnderWay;
+        private long missingSlot;
+        private long missingSince;
+        private final Deque<Sent> inFlight = new ArrayDeque<>();
+        private long slotsInFlight;
+        private long bytesInFlight;
 
         Follower(MemberId id, long next, long now) {
             this.id = id;
@@ -52,18 +52,18 @@ final class Replication {
         }
 
         void acknowledged(long held) {
-            while (!underWay.isEmpty() && underWay.peekFirst().last() <= held) {
-                Sent sent = underWay.removeFirst();
-                slotsUnderWay -= sent.slots();
-                bytesUnderWay -= sent.bytes();
+            while (!inFlight.isEmpty() && inFlight.peekFirst().last() <= held) {
+                Sent sent = inFlight.removeFirst();
+                slotsInFlight -= sent.slots();
+                bytesInFlight -= sent.bytes();
             }
         }
 
         void rewind(long to) {
             next = to;
-            underWay.clear();
-            slotsUnderWay = 0;
-            bytesUnderWay = 0;
+            inFlight.clear();
+            slotsInFlight = 0;
+            bytesInFlight = 0;
         }
     }
 
@@ -112,10 +112,10 @@ final class Replication {
         boolean sent = false;
         while (!follower.lagging
                 && follower.next <= state.held
-                && follower.slotsUnderWay < state.options.windowSlots()
-                && follower.bytesUnderWay < state.options.windowBytes()) {
+                && follower.slotsInFlight < state.options.windowSlots()
+                && follower.bytesInFlight < state.options.windowBytes()) {
             if (follower.next < state.ledger.first()) {
-                lags(follower, follower.next);
+                markLagging(follower, follower.next);
                 break;
             }
             List<Entry> entries = state.ledger.page(follower.next, state.held);
@@ -123,9 +123,9 @@ final class Replication {
             for (Entry entry : entries) bytes += entry.bytes();
             send(follower, entries, false);
             follower.next += entries.size();
-            follower.underWay.add(new Sent(follower.next - 1, entries.size(), bytes));
-            follower.slotsUnderWay += entries.size();
-            follower.bytesUnderWay += bytes;
+            follower.inFlight.add(new Sent(follower.next - 1, entries.size(), bytes));
+            follower.slotsInFlight += entries.size();
+            follower.bytesInFlight += bytes;
             sent = true;
         }
         boolean quiet = state.ledger.chosen() == state.held;
@@ -157,15 +157,15 @@ final class Replication {
         return same ? entries : entries.stream().map(entry -> entry.in(ballot)).toList();
     }
 
-    private void lags(Follower follower, long lacks) {
+    private void markLagging(Follower follower, long missingSlot) {
         boolean asked = follower.lagging
-                && follower.lacks == lacks
-                && state.now - follower.lacksSince < state.options.electionMillis();
+                && follower.missingSlot == missingSlot
+                && state.now - follower.missingSince < state.options.electionMillis();
         follower.lagging = true;
         if (asked) return;
-        follower.lacks = lacks;
-        follower.lacksSince = state.now;
-        state.out.fact(new Fact.CatchUpWanted(follower.id, lacks));
+        follower.missingSlot = missingSlot;
+        follower.missingSince = state.now;
+        state.out.fact(new Fact.CatchUpWanted(follower.id, missingSlot));
     }
 
     void onAccepted(MemberId from, Message.Accepted accepted) {
@@ -191,7 +191,7 @@ final class Replication {
         if (missing.expected() <= state.held) state.out.reached(CoverageMarker.ENTRIES_SENT_AGAIN);
         if (missing.expected() < state.ledger.first()) {
             follower.rewind(state.held + 1);
-            lags(follower, missing.expected());
+            markLagging(follower, missing.expected());
             return;
         }
         follower.lagging = false;
@@ -248,7 +248,7 @@ final class Replication {
     }
 
     /** Returns whether this member and the followers that responded since {@code time} form a phase 2 quorum. */
-    boolean hearsQuorumSince(long time) {
+    boolean hasQuorumContactSince(long time) {
         SortedSet<MemberId> members = new TreeSet<>();
         members.add(state.self);
         for (Follower follower : followers.values()) if (follower.contact >= time) members.add(follower.id);

@@ -19,7 +19,7 @@ public record Ballot(long round, String owner) implements Comparable<Ballot> {
     }
 
     /** Returns whether an acceptor that promised {@code promised} may still accept this ballot. */
-    public boolean obeyedAfter(Ballot promised) {
+    public boolean isAcceptableAfter(Ballot promised) {
         return round > promised.round || equals(promised);
     }
 

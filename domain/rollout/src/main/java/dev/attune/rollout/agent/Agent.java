@@ -220,7 +220,7 @@ public final class Agent {
                             failure.getValue(),
                             rollout.record().step(),
                             nowMillis);
-            handOut(rollout, failure.getKey(), target, next).ifPresent(writes::add);
+            issueWrite(rollout, failure.getKey(), target, next).ifPresent(writes::add);
             return false;
         }));
         return writes;
@@ -240,7 +240,7 @@ public final class Agent {
             if (target.progress().state() == InstanceState.RESTARTING && isBeingWritten(id, instance, target))
                 return false;
             Optional<InstanceProgress> next = FleetRules.afterStop(rollout, instance, target.progress(), nowMillis);
-            next.flatMap(dropped -> handOut(rollout, instance, target, dropped)).ifPresent(writes::add);
+            next.flatMap(dropped -> issueWrite(rollout, instance, target, dropped)).ifPresent(writes::add);
             stop.handedOut = true;
             return next.isEmpty();
         }));
@@ -267,19 +267,19 @@ public final class Agent {
         Optional<Directive.Kind> kind = asked.or(() -> PhaseDirectives.of(record.phase()));
         if (kind.isEmpty()) return Optional.empty();
         Answer weakest = weakest(id, local, directive(rollout, kind.get(), RestartScope.NONE));
-        if (weakest == null || (asked.isEmpty() && !takesBack(record, stored, weakest))) return Optional.empty();
+        if (weakest == null || (asked.isEmpty() && !retractsConsent(record, stored, weakest))) return Optional.empty();
         boolean keepsReason = weakest.reason().isEmpty()
                 && !stored.abstains()
                 && Answer.findBaseline(stored.reason()).isEmpty();
         String reason = keepsReason ? stored.reason() : weakest.reason();
-        InstanceState state = Strength.state(weakest.kind());
+        InstanceState state = AnswerRanking.state(weakest.kind());
         // A restart in a rollback applies the earlier release.
         if (state == InstanceState.APPLIED && record.phase().isUndo()) state = InstanceState.REVERTED;
-        return handOut(rollout, local.instance, target, stored.advance(state, reason, record.step(), nowMillis));
+        return issueWrite(rollout, local.instance, target, stored.advance(state, reason, record.step(), nowMillis));
     }
 
     /** Returns the write for a target, unless the host has it already. */
-    private Optional<InstanceWrite> handOut(
+    private Optional<InstanceWrite> issueWrite(
             Rollout rollout, InstanceRef instance, Target target, InstanceProgress next) {
         RolloutId id =
                 new RolloutId(rollout.record().environment(), rollout.record().number());
@@ -287,14 +287,14 @@ public final class Agent {
                 id.environment(), id.number(), instance, next, rollout.recordRevision(), target.revision());
         InstanceWrite before =
                 returned.computeIfAbsent(id, none -> new LinkedHashMap<>()).put(instance, write);
-        return before == null || !before.saysSameAs(write) ? Optional.of(write) : Optional.empty();
+        return before == null || !before.isEquivalentTo(write) ? Optional.of(write) : Optional.empty();
     }
 
     /** Returns whether an instance now refuses a release that it has applied, or has agreed to in this step. */
-    private static boolean takesBack(RolloutRecord record, InstanceProgress stored, Answer answer) {
+    private static boolean retractsConsent(RolloutRecord record, InstanceProgress stored, Answer answer) {
         boolean wentAlong = !stored.state().isRefusal() && stored.state() != InstanceState.REVERTED;
         boolean hasRelease = stored.state() == InstanceState.APPLIED || stored.state() == InstanceState.RESTART_PENDING;
-        return wentAlong && (hasRelease || stored.step() == record.step()) && Strength.isRefusal(answer.kind());
+        return wentAlong && (hasRelease || stored.step() == record.step()) && AnswerRanking.isRefusal(answer.kind());
     }
 
     /**
@@ -306,11 +306,11 @@ public final class Agent {
         boolean all = true;
         for (Subscription from : local.subscriptions) {
             Conversation talk = from.conversations.get(id);
-            Optional<Answer> answer = talk == null ? Optional.empty() : talk.answerTo(wanted);
+            Optional<Answer> answer = talk == null ? Optional.empty() : talk.findResponse(wanted);
             if (answer.isEmpty()) all = false;
-            else if (weakest == null || Strength.isWeaker(answer.get(), weakest)) weakest = answer.get();
+            else if (weakest == null || AnswerRanking.isWeaker(answer.get(), weakest)) weakest = answer.get();
         }
-        return weakest != null && (all || Strength.isRefusal(weakest.kind())) ? weakest : null;
+        return weakest != null && (all || AnswerRanking.isRefusal(weakest.kind())) ? weakest : null;
     }
 
     private void touch(String environment, InstanceRef instance) {

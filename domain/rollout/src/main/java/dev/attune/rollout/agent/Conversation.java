@@ -24,8 +24,8 @@ final class Conversation {
         if (wanted.kind() == Directive.Kind.CONFIRM && applied) return Optional.empty();
         // Asking for the vote again would replace the refusal before it is stored.
         if (wanted.kind() == Directive.Kind.STAGE
-                && answerTo(wanted)
-                        .filter(given -> Strength.isRefusal(given.kind()))
+                && findResponse(wanted)
+                        .filter(given -> AnswerRanking.isRefusal(given.kind()))
                         .isPresent()) return Optional.empty();
         boolean first = wanted.kind() == Directive.Kind.STAGE && !accepted;
         Directive next = first
@@ -45,20 +45,20 @@ final class Conversation {
         // An instance that abstained has accepted nothing that it could write to disk.
         if (asked.kind() == Directive.Kind.STAGE && abstention != null) given = Answer.abstain(asked, abstention);
         // The weaker of two responses is retained, so a refusal cannot be withdrawn.
-        if (answer != null && Strength.of(answer.kind()) <= Strength.of(given.kind())) return true;
+        if (answer != null && AnswerRanking.of(answer.kind()) <= AnswerRanking.of(given.kind())) return true;
         answer = given;
         if (asked.kind() == Directive.Kind.PREPARE)
             abstention = given.findAbstention().orElse(null);
         applied |= given.kind() == Answer.Kind.APPLIED;
-        accepted = given.kind() == Answer.Kind.ACCEPTED || (accepted && !Strength.isRefusal(given.kind()));
+        accepted = given.kind() == Answer.Kind.ACCEPTED || (accepted && !AnswerRanking.isRefusal(given.kind()));
         return true;
     }
 
     /** Returns the response for the step of {@code wanted}, if there is one to store. */
-    Optional<Answer> answerTo(Directive wanted) {
+    Optional<Answer> findResponse(Directive wanted) {
         if (answer == null || asked == null || asked.step() != wanted.step()) return Optional.empty();
         // A vote that was repeated before storing the value on disk is recorded only if it is a refusal.
-        boolean early = asked.kind() != wanted.kind() && !Strength.isRefusal(answer.kind());
+        boolean early = asked.kind() != wanted.kind() && !AnswerRanking.isRefusal(answer.kind());
         return early ? Optional.empty() : Optional.of(answer);
     }
 }

@@ -44,7 +44,7 @@ public record InstanceWrite(
     }
 
     /** Returns whether both writes store the same state and reason under the same conditions. Ignores the time. */
-    boolean saysSameAs(InstanceWrite other) {
+    boolean isEquivalentTo(InstanceWrite other) {
         return next.state() == other.next.state()
                 && next.reason().equals(other.next.reason())
                 && recordRevision == other.recordRevision

@@ -69,19 +69,19 @@ public final class Coordinator {
         return switch (command.kind()) {
             case PAUSE -> {
                 require(!record.paused() && (phase == Phase.QUEUED || phase == Phase.STAGE), record, "paused");
-                yield new Transition.Move(record.withPaused(true, command.because("paused")), List.of(), false);
+                yield new Transition.Move(record.withPaused(true, command.formatReason("paused")), List.of(), false);
             }
             case RESUME -> {
                 require(record.paused(), record, "resumed");
-                yield new Transition.Move(record.withPaused(false, command.because("resumed")), List.of(), false);
+                yield new Transition.Move(record.withPaused(false, command.formatReason("resumed")), List.of(), false);
             }
             case PROMOTE -> {
                 require(phase == Phase.STAGE, record, "advanced");
-                yield Moves.enterStage(rollout, record.at().stage() + 1, command.because("advanced"), nowMillis);
+                yield Moves.enterStage(rollout, record.at().stage() + 1, command.formatReason("advanced"), nowMillis);
             }
             case ABORT -> {
                 require(!phase.isEnd() && !phase.isUndo(), record, "aborted");
-                yield back(rollout, command.because("aborted"), nowMillis);
+                yield back(rollout, command.formatReason("aborted"), nowMillis);
             }
         };
     }
@@ -164,10 +164,10 @@ public final class Coordinator {
             Target target = rollout.targets().get(instance);
             if (target == null
                     || millis < limit
-                    || restarts.excuses(instance)
+                    || restarts.explainsAbsence(instance)
                     || awaited.contains(instance.application())) return;
             if (!FleetRules.needsConnection(record, instance, target.progress())) return;
-            String why = millis == Presence.RESTLESS
+            String why = millis == Presence.FLAPPING
                     ? "it reconnected " + Presence.RETURNS_MAX + " times"
                     : "it was disconnected for " + RolloutReasons.formatMillis(limit);
             silent.put(instance, giveUp(record, around, instance, target.progress(), why));
@@ -236,7 +236,7 @@ public final class Coordinator {
         if (!record.phase().isUndo()
                 && open.values().stream().anyMatch(each -> each.placement().place() != TargetPlacement.BY_HASH))
             deadline *= NEWCOMER_DEADLINE_FACTOR;
-        if (open.keySet().stream().anyMatch(restarts::excuses))
+        if (open.keySet().stream().anyMatch(restarts::explainsAbsence))
             deadline = Math.max(deadline, record.plan().restarts().timeoutMillis());
         long waited = isCheckedVote(record) && !awaitsFirstVote ? around.votedMillis() : around.elapsedMillis();
         if (waited < deadline) return Optional.empty();

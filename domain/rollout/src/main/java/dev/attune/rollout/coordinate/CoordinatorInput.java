@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param concerned connected instances that read one of the files; in {@code STAGE}, only the {@link
  *     FleetCensus.Poll#findNewcomers newcomers}
  * @param absentMillis for each target without a connection: for how long, as {@link Presence} counts it; {@link
- *     Presence#RESTLESS} for one that keeps reconnecting
+ *     Presence#FLAPPING} for one that keeps reconnecting
  * @param elapsedMillis since the leader first saw the record's current step, on a monotonic clock (R7)
  * @param nowMillis epoch milliseconds, for display only
  * @param files the pointers of the rollout's files; used in {@code QUEUED} only

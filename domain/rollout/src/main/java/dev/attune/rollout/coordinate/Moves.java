@@ -15,12 +15,12 @@ final class Moves {
 
     /** Returns the move to a phase in which the files stay as they are. It succeeds only if no target has changed. */
     static Transition advance(Rollout rollout, Phase phase, long now) {
-        return new Transition.Move(counted(rollout).movedTo(phase, "", now), List.of(), true);
+        return new Transition.Move(withTargetCount(rollout).movedTo(phase, "", now), List.of(), true);
     }
 
     /** Returns the move that makes the release current for every instance. */
     static Transition switchFiles(Rollout rollout, String why, long now) {
-        RolloutRecord record = counted(rollout);
+        RolloutRecord record = withTargetCount(rollout);
         List<PointerMove> pointers = new ArrayList<>();
         for (FileMove each : listLocked(record))
             pointers.add(PointerMove.ofAll(
@@ -38,7 +38,7 @@ final class Moves {
 
     /** Returns the move that gives the release to a cohort, and starts its stage. */
     static Transition.Move assignCohort(Rollout rollout, int index, StageCohort cohort, String why, long now) {
-        RolloutRecord record = counted(rollout);
+        RolloutRecord record = withTargetCount(rollout);
         List<PointerMove> pointers = new ArrayList<>();
         for (FileMove each : record.plan().files())
             pointers.add(new PointerMove(
@@ -52,7 +52,7 @@ final class Moves {
 
     /** Returns the move that aborts a rollout, or rolls it back if an instance may have used the release. */
     static Transition back(Rollout rollout, String why, long now) {
-        RolloutRecord record = counted(rollout);
+        RolloutRecord record = withTargetCount(rollout);
         if (record.phase() == Phase.QUEUED || record.plan().onlyRestarts())
             return new Transition.Move(record.movedTo(Phase.ABORTED, why, now), List.of(), false);
         boolean switched = record.phase() == Phase.DO_COMMIT || record.plan().isPublished();
@@ -70,7 +70,7 @@ final class Moves {
     /** Returns the move that ends a rollout and unlocks its files. */
     static Transition end(Rollout rollout, Phase outcome, String why, long now) {
         // An abort may have been decided before all targets were stored.
-        RolloutRecord record = counted(rollout);
+        RolloutRecord record = withTargetCount(rollout);
         List<PointerMove> pointers = new ArrayList<>();
         for (FileMove each : listLocked(record)) {
             long stable = outcome == Phase.COMMITTED ? each.after() : each.before();
@@ -89,7 +89,7 @@ final class Moves {
         return record.plan().onlyRestarts() ? List.of() : record.plan().files();
     }
 
-    private static RolloutRecord counted(Rollout rollout) {
+    private static RolloutRecord withTargetCount(Rollout rollout) {
         return rollout.record().withTargets(rollout.targets().size());
     }
 }

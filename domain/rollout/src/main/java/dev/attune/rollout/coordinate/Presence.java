@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public final class Presence {
     /** The absence reported for a flapping instance: one that reconnected {@link #RETURNS_MAX} times in a step. */
-    public static final long RESTLESS = Long.MAX_VALUE;
+    public static final long FLAPPING = Long.MAX_VALUE;
 
     /**
      * The number of reconnects in one step at which an instance counts as flapping. An instance reconnects when its
@@ -44,12 +44,12 @@ public final class Presence {
         }
     }
 
-    /** Returns how long each disconnected target has been absent; {@link #RESTLESS} for a flapping one. */
+    /** Returns how long each disconnected target has been absent; {@link #FLAPPING} for a flapping one. */
     public Map<InstanceRef, Long> absentMillis(long clockMillis) {
         TreeMap<InstanceRef, Long> absent = new TreeMap<>();
         absentSince.forEach((instance, since) -> absent.put(instance, clockMillis - since));
         returns.forEach((instance, count) -> {
-            if (count >= RETURNS_MAX) absent.put(instance, RESTLESS);
+            if (count >= RETURNS_MAX) absent.put(instance, FLAPPING);
         });
         return absent;
     }

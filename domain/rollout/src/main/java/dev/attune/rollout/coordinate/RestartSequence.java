@@ -48,7 +48,7 @@ final class RestartSequence {
     }
 
     /** Returns whether a restart explains why a target has no connection. The restart timeout then applies. */
-    boolean excuses(InstanceRef instance) {
+    boolean explainsAbsence(InstanceRef instance) {
         return restartingIds.contains(instance.id()) || (record.phase().isUndo() && restarted.containsKey(instance));
     }
 
@@ -73,7 +73,7 @@ final class RestartSequence {
 
     private boolean isLongAbsent(InstanceRef instance) {
         long millis = input.absentMillis().getOrDefault(instance, 0L);
-        return millis != Presence.RESTLESS && millis >= plan.timeoutMillis() / 2;
+        return millis != Presence.FLAPPING && millis >= plan.timeoutMillis() / 2;
     }
 
     /** Each new instance replaces only one, so that it cannot hide a release that stops every restarted instance. */
@@ -108,7 +108,7 @@ final class RestartSequence {
             InstanceProgress progress = target.progress();
             if (progress.state() != InstanceState.RESTARTING) return;
             if (record.phase().isUndo() && progress.step() < record.step()) return;
-            if (input.absentMillis().getOrDefault(instance, 0L) == Presence.RESTLESS)
+            if (input.absentMillis().getOrDefault(instance, 0L) == Presence.FLAPPING)
                 changes.add(change(instance, target, InstanceState.FAILED, "it keeps restarting"));
             else if (input.restartMillis().getOrDefault(instance, 0L) >= plan.timeoutMillis())
                 changes.add(change(
@@ -148,7 +148,7 @@ final class RestartSequence {
     boolean isRestartedInstanceAway() {
         return !record.phase().isUndo()
                 && restarted.keySet().stream()
-                        .anyMatch(each -> !excuses(each) && input.absentMillis().containsKey(each));
+                        .anyMatch(each -> !explainsAbsence(each) && input.absentMillis().containsKey(each));
     }
 
     /** Returns the transition that starts a stage again after its restarts, so that its time and its guards cover the new processes. */

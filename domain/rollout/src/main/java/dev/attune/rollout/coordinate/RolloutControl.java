@@ -20,7 +20,7 @@ public record RolloutControl(Kind kind, String author, String reason) {
     }
 
     /** Returns the reason to store in the record: {@code word by author: reason}. */
-    String because(String word) {
+    String formatReason(String word) {
         return word + " by " + author + (reason.isEmpty() ? "" : ": " + reason);
     }
 }

@@ -52,7 +52,7 @@ public sealed interface Transition {
             RolloutRecord record = rollout.record();
             List<Compare> compares = new ArrayList<>();
             List<Operation> writes = new ArrayList<>();
-            compares.add(recordUnmoved(rollout));
+            compares.add(recordUnchanged(rollout));
             for (InstanceChange each : changes) {
                 Bytes key = RolloutKeys.instance(record.environment(), record.number(), each.instance());
                 compares.add(Compare.modRevisionIs(key, each.expectedRevision()));
@@ -82,7 +82,7 @@ public sealed interface Transition {
             RolloutRecord record = rollout.record();
             List<Compare> compares = new ArrayList<>();
             List<Operation> writes = new ArrayList<>();
-            compares.add(recordUnmoved(rollout));
+            compares.add(recordUnchanged(rollout));
             if (exact) compares.add(targetsUnchanged(rollout));
             writes.add(Operation.Put.of(
                     RolloutKeys.record(record.environment(), record.number()), RolloutRecordCodec.encode(next)));
@@ -116,7 +116,7 @@ public sealed interface Transition {
         }
     }
 
-    private static Compare recordUnmoved(Rollout rollout) {
+    private static Compare recordUnchanged(Rollout rollout) {
         RolloutRecord record = rollout.record();
         return Compare.modRevisionIs(
                 RolloutKeys.record(record.environment(), record.number()), rollout.recordRevision());

@@ -65,7 +65,7 @@ public final class RolloutRecordCodec {
     }
 
     public static RolloutRecord decodeRecord(Bytes stored) {
-        return whole(stored, FORM_OF_RESTARTS, (form, in) -> {
+        return decodeFully(stored, FORM_OF_RESTARTS, (form, in) -> {
             long number = in.varint();
             RolloutPlan plan = readPlan(in, form);
             Phase phase = in.enumValue(Phase.values());
@@ -99,7 +99,7 @@ public final class RolloutRecordCodec {
     }
 
     public static InstanceProgress decodeProgress(Bytes stored) {
-        return whole(stored, FORM_OF_PLACEMENT, (form, in) -> {
+        return decodeFully(stored, FORM_OF_PLACEMENT, (form, in) -> {
             boolean placed = form == FORM_OF_PLACEMENT;
             return new InstanceProgress(
                     in.enumValue(InstanceState.values()),
@@ -126,7 +126,7 @@ public final class RolloutRecordCodec {
     }
 
     public static VerdictRecord decodeVerdict(Bytes stored) {
-        return whole(
+        return decodeFully(
                 stored,
                 FORM,
                 (form, in) -> new VerdictRecord(
@@ -201,7 +201,7 @@ public final class RolloutRecordCodec {
         return new Stage(in.varint(Integer.MAX_VALUE), in.varint(10_000), in.varint(), in.bool());
     }
 
-    private static <T> T whole(Bytes stored, int newest, BiFunction<Integer, Decoder, T> read) {
+    private static <T> T decodeFully(Bytes stored, int newest, BiFunction<Integer, Decoder, T> read) {
         Decoder in = new Decoder(stored);
         int form = in.byteValue();
         if (form < FORM || form > newest)

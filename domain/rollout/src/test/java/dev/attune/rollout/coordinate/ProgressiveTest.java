@@ -101,7 +101,7 @@ final class ProgressiveTest {
     void one_of_the_cohort_that_keeps_coming_back_is_lost() {
         Scene scene = cohortSays(scene(NONE, 10), InstanceState.APPLIED);
         int member = Integer.parseInt(cohort(scene).get(0).id().substring(1));
-        scene.absent(member, Presence.RESTLESS);
+        scene.absent(member, Presence.FLAPPING);
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
         assertThat(scene.state(member)).isEqualTo(InstanceState.LOST);
         assertThat(scene.record().reason()).contains("reconnected " + Presence.RETURNS_MAX + " times");

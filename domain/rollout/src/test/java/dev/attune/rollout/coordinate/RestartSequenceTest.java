@@ -96,7 +96,7 @@ final class RestartSequenceTest {
 
     @Test
     void instanceThatKeepsRestarting_rollsBack() {
-        assertThat(afterSwitch().absent(0, Presence.RESTLESS).record().reason()).contains("keeps restarting");
+        assertThat(afterSwitch().absent(0, Presence.FLAPPING).record().reason()).contains("keeps restarting");
     }
 
     @Test

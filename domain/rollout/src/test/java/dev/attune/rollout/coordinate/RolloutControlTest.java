@@ -174,7 +174,7 @@ final class RolloutControlTest {
             here.add(Samples.instance(1));
             presence.observe(i, targets, here);
         }
-        assertThat(presence.absentMillis(10)).isEqualTo(Map.of(Samples.instance(1), Presence.RESTLESS));
+        assertThat(presence.absentMillis(10)).isEqualTo(Map.of(Samples.instance(1), Presence.FLAPPING));
         assertThat(presence.elapsedMillis(11, 4)).isZero();
         assertThat(presence.absentMillis(11)).isEmpty();
     }

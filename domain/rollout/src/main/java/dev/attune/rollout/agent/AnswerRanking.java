@@ -4,8 +4,8 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.record.InstanceState;
 
 /** Orders responses from rejection to agreement, so that the weakest of several can be selected. */
-final class Strength {
-    private Strength() {}
+final class AnswerRanking {
+    private AnswerRanking() {}
 
     static int of(Answer.Kind kind) {
         return switch (kind) {

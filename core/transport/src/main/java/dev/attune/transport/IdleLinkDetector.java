@@ -9,45 +9,45 @@ import java.util.concurrent.TimeUnit;
  */
 final class IdleLinkDetector {
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final long PATIENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long TIMEOUT_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
     // The ping is queued behind all earlier data, and some networks are slow.
-    private static final long SLOWEST_BYTES_A_SECOND = 128 << 10;
+    private static final long BYTES_PER_SECOND_MIN = 128 << 10;
 
-    private long heardNanos;
+    private long lastReceivedNanos;
     private long bytesSince;
-    private boolean asked;
+    private boolean pinged;
     private long dueNanos;
 
     /** The action to take on the connection. */
     enum Next {
         NOTHING,
         /** Send a request to which every member responds. */
-        ASK,
+        PING,
         /** Close the connection. */
-        GIVE_UP
+        CLOSE
     }
 
     IdleLinkDetector(long nowNanos) {
-        heardNanos = nowNanos;
+        lastReceivedNanos = nowNanos;
     }
 
-    void heard(long nowNanos) {
-        heardNanos = nowNanos;
+    void onReceived(long nowNanos) {
+        lastReceivedNanos = nowNanos;
         bytesSince = 0;
-        asked = false;
+        pinged = false;
     }
 
-    void said(int bytes) {
+    void onSent(int bytes) {
         bytesSince += bytes;
     }
 
-    Next look(long nowNanos) {
-        if (asked) return nowNanos - dueNanos >= 0 ? Next.GIVE_UP : Next.NOTHING;
-        if (bytesSince == 0 || nowNanos - heardNanos < QUIET_NANOS) return Next.NOTHING;
-        asked = true;
-        long sending = TimeUnit.SECONDS.toNanos(bytesSince) / SLOWEST_BYTES_A_SECOND;
-        dueNanos = nowNanos + Math.min(PATIENCE_NANOS_MAX, PATIENCE_NANOS + sending);
-        return Next.ASK;
+    Next check(long nowNanos) {
+        if (pinged) return nowNanos - dueNanos >= 0 ? Next.CLOSE : Next.NOTHING;
+        if (bytesSince == 0 || nowNanos - lastReceivedNanos < QUIET_NANOS) return Next.NOTHING;
+        pinged = true;
+        long sending = TimeUnit.SECONDS.toNanos(bytesSince) / BYTES_PER_SECOND_MIN;
+        dueNanos = nowNanos + Math.min(TIMEOUT_NANOS_MAX, TIMEOUT_NANOS + sending);
+        return Next.PING;
     }
 }

@@ -62,32 +62,32 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         switch (frame.getBodyCase()) {
-            case REQUEST -> answer(context.channel(), from, frame.getRequest());
-            case MESSAGE -> take(from, frame);
+            case REQUEST -> handleRequest(context.channel(), from, frame.getRequest());
+            case MESSAGE -> handleMessage(from, frame);
             default -> throw new Handshake.RefusedException("unexpected frame: " + frame.getBodyCase());
         }
     }
 
-    private void take(MemberId from, Frame frame) {
+    private void handleMessage(MemberId from, Frame frame) {
         PeerTransport.Handler handler = transport.handler(frame.getMessage().getService());
         if (handler != null) {
             var unused = handler.handle(from, frame.getMessage().getPayload().toByteArray());
         }
     }
 
-    private void answer(Channel channel, MemberId from, Request request) {
+    private void handleRequest(Channel channel, MemberId from, Request request) {
         PeerTransport.Handler handler = transport.handler(request.getService());
         CompletableFuture<byte[]> answer;
         if (handler == null) {
             answer = CompletableFuture.failedFuture(
                     new AttuneException(ErrorCode.UNAVAILABLE, "service " + request.getService() + " is not served"));
         } else {
-            answer = ask(handler, from, request.getPayload());
+            answer = invokeHandler(handler, from, request.getPayload());
         }
         answer.whenComplete((result, failure) -> respond(channel, request.getId(), result, failure));
     }
 
-    private static CompletableFuture<byte[]> ask(PeerTransport.Handler handler, MemberId from, ByteString payload) {
+    private static CompletableFuture<byte[]> invokeHandler(PeerTransport.Handler handler, MemberId from, ByteString payload) {
         try {
             return handler.handle(from, payload.toByteArray());
         } catch (RuntimeException e) {

@@ -37,7 +37,7 @@ final class OutboundLink {
     private static final long BACKOFF_MILLIS_MAX = 1000;
     private static final long CONNECT_MILLIS_MAX = 1000;
     // No member serves service 0, so every member responds at once with an error.
-    private static final Frame SIGN_OF_LIFE =
+    private static final Frame PING_FRAME =
             Frame.newBuilder().setRequest(Request.newBuilder().setService(0)).build();
 
     private final NettyPeerTransport transport;
@@ -55,7 +55,7 @@ final class OutboundLink {
     private boolean lookingUp;
     private @Nullable Channel connecting;
     private @Nullable Channel channel;
-    private IdleLinkDetector pulse = new IdleLinkDetector(System.nanoTime());
+    private IdleLinkDetector idleDetector = new IdleLinkDetector(System.nanoTime());
     private long retryAtNanos = System.nanoTime();
     private long backoffMillis = BACKOFF_MILLIS_MIN;
     private boolean closed;
@@ -124,7 +124,7 @@ final class OutboundLink {
             return false;
         }
         if (call.answer != null) awaited.put(call.id, call);
-        pulse.said(call.bytes);
+        idleDetector.onSent(call.bytes);
         open.write(FrameEncoder.encode(open.alloc(), frame)).addListener(done -> queued.remove(call.bytes));
         return true;
     }
@@ -170,7 +170,7 @@ final class OutboundLink {
         connecting = null;
         channel = open;
         backoffMillis = BACKOFF_MILLIS_MIN;
-        pulse = new IdleLinkDetector(System.nanoTime());
+        idleDetector = new IdleLinkDetector(System.nanoTime());
         for (OutboundCall call = held.poll(); call != null; call = held.poll()) write(open, call);
         open.flush();
         drain();
@@ -201,7 +201,7 @@ final class OutboundLink {
     /** Fails the calls that have timed out, and pings or closes an unresponsive connection. */
     void expire() {
         long now = System.nanoTime();
-        if (channel != null) attend(channel, now);
+        if (channel != null) checkIdle(channel, now);
         if (awaited.isEmpty()) return;
         awaited.values().removeIf(call -> {
             if (now - call.deadlineNanos < 0) return false;
@@ -210,11 +210,11 @@ final class OutboundLink {
         });
     }
 
-    private void attend(Channel open, long now) {
-        switch (pulse.look(now)) {
+    private void checkIdle(Channel open, long now) {
+        switch (idleDetector.check(now)) {
             case NOTHING -> {}
-            case ASK -> open.writeAndFlush(FrameEncoder.encode(open.alloc(), SIGN_OF_LIFE));
-            case GIVE_UP -> open.close();
+            case PING -> open.writeAndFlush(FrameEncoder.encode(open.alloc(), PING_FRAME));
+            case CLOSE -> open.close();
         }
     }
 
@@ -257,7 +257,7 @@ final class OutboundLink {
     private final class Listener extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
-            pulse.heard(System.nanoTime());
+            idleDetector.onReceived(System.nanoTime());
             context.fireChannelRead(bytes);
         }
     }

@@ -39,23 +39,23 @@ public final class PeerQuestions implements DiskIdRpc {
      * does not serve them, it runs an older version of Attune, and the result is empty.
      */
     @Override
-    public CompletableFuture<byte[]> ask(MemberId member, byte[] question) {
-        return transport.call(member, SERVICE, question, TIMEOUT).exceptionallyCompose(silent -> runs(member)
+    public CompletableFuture<byte[]> ask(MemberId member, byte[] request) {
+        return transport.call(member, SERVICE, request, TIMEOUT).exceptionallyCompose(failure -> isEngineRunning(member)
                 .thenCompose(running -> running
-                        ? transport.call(member, SERVICE, question, TIMEOUT).exceptionallyCompose(this::unlessUnknown)
-                        : CompletableFuture.failedFuture(silent)));
+                        ? transport.call(member, SERVICE, request, TIMEOUT).exceptionallyCompose(this::unlessUnknown)
+                        : CompletableFuture.failedFuture(failure)));
     }
 
-    private CompletableFuture<Boolean> runs(MemberId member) {
+    private CompletableFuture<Boolean> isEngineRunning(MemberId member) {
         return transport
                 .call(member, engineService, NOTHING, TIMEOUT)
                 .handle((unused, refusal) -> codeOf(refusal) == ErrorCode.INVALID_ARGUMENT);
     }
 
-    private CompletableFuture<byte[]> unlessUnknown(Throwable silent) {
-        return codeOf(silent) == ErrorCode.UNAVAILABLE
+    private CompletableFuture<byte[]> unlessUnknown(Throwable failure) {
+        return codeOf(failure) == ErrorCode.UNAVAILABLE
                 ? CompletableFuture.completedFuture(NOTHING)
-                : CompletableFuture.failedFuture(silent);
+                : CompletableFuture.failedFuture(failure);
     }
 
     private static @Nullable ErrorCode codeOf(@Nullable Throwable failure) {

@@ -10,7 +10,7 @@ final class IdleLinkDetectorTest {
     private final IdleLinkDetector pulse = new IdleLinkDetector(0);
 
     private Next after(long millis) {
-        return pulse.look(TimeUnit.MILLISECONDS.toNanos(millis));
+        return pulse.check(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     @Test
@@ -20,32 +20,32 @@ final class IdleLinkDetectorTest {
 
     @Test
     void nothingHeard_asksOnceAndGivesUp() {
-        pulse.said(100);
+        pulse.onSent(100);
 
         assertThat(after(900)).isEqualTo(Next.NOTHING);
-        assertThat(after(1_000)).isEqualTo(Next.ASK);
+        assertThat(after(1_000)).isEqualTo(Next.PING);
         assertThat(after(3_900)).isEqualTo(Next.NOTHING);
-        assertThat(after(4_100)).isEqualTo(Next.GIVE_UP);
+        assertThat(after(4_100)).isEqualTo(Next.CLOSE);
     }
 
     @Test
     void anyByte_isASignOfLife() {
-        pulse.said(100);
-        assertThat(after(1_000)).isEqualTo(Next.ASK);
+        pulse.onSent(100);
+        assertThat(after(1_000)).isEqualTo(Next.PING);
 
-        pulse.heard(TimeUnit.MILLISECONDS.toNanos(3_900));
+        pulse.onReceived(TimeUnit.MILLISECONDS.toNanos(3_900));
 
         assertThat(after(10_000)).isEqualTo(Next.NOTHING);
-        pulse.said(100);
-        assertThat(after(10_000)).isEqualTo(Next.ASK);
+        pulse.onSent(100);
+        assertThat(after(10_000)).isEqualTo(Next.PING);
     }
 
     @Test
     void muchSentBefore_isGivenItsTimeOnASlowLine() {
-        pulse.said(1 << 20);
+        pulse.onSent(1 << 20);
 
-        assertThat(after(1_000)).isEqualTo(Next.ASK);
+        assertThat(after(1_000)).isEqualTo(Next.PING);
         assertThat(after(11_900)).isEqualTo(Next.NOTHING);
-        assertThat(after(12_100)).isEqualTo(Next.GIVE_UP);
+        assertThat(after(12_100)).isEqualTo(Next.CLOSE);
     }
 }

@@ -43,11 +43,11 @@ public record Audience(Set<String> applications, List<String> addresses, Map<Str
             if (!label.getValue().equals(instance.labels().get(label.getKey()))) return false;
         if (!addresses.isEmpty()
                 && addresses.stream().noneMatch(each -> Network.parse(each).contains(instance.ip()))) return false;
-        return basisPoints == EVERYONE || place(salt, instance.id()) < basisPoints;
+        return basisPoints == EVERYONE || bucket(salt, instance.id()) < basisPoints;
     }
 
     /** Returns the instance's hash bucket, in 0..9999. */
-    static int place(String salt, String instance) {
+    static int bucket(String salt, String instance) {
         String hash = Digests.sha256(Bytes.utf8(salt + "\n" + instance));
         return (int) (Long.parseLong(hash.substring(0, 8), 16) % EVERYONE);
     }

@@ -189,7 +189,7 @@ public final class Placeholders {
         if (partly)
             return "${" + name.replace(":", "\\:") + (otherwise == null ? "" : ":" + text(otherwise, unresolved)) + "}";
         if (otherwise != null) return text(otherwise, unresolved);
-        addUnresolved(unresolved, open.contains(name) ? way(name) + " (a circle)" : name);
+        addUnresolved(unresolved, open.contains(name) ? describeCycle(name) + " (a circle)" : name);
         return "${" + name + "}";
     }
 
@@ -198,7 +198,7 @@ public final class Placeholders {
         unresolved.add(name);
     }
 
-    private String way(String back) {
+    private String describeCycle(String back) {
         List<String> way = new ArrayList<>(open);
         way.add(back);
         return String.join(" → ", way.subList(way.indexOf(back), way.size()));

@@ -309,7 +309,7 @@ public final class Document {
             JsonNode tree = null;
             for (Map<String, JsonNode> layer : all) {
                 JsonNode lower = layer.getOrDefault(reader, layer.getOrDefault(Trees.WITHOUT_PROFILES, layer.get("")));
-                if (lower != null) tree = tree == null ? lower : Trees.laid(budget.copy(lower), tree);
+                if (lower != null) tree = tree == null ? lower : Trees.override(budget.copy(lower), tree);
             }
             merged.add(Objects.requireNonNull(tree));
         }

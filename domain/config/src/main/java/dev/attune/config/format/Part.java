@@ -63,7 +63,7 @@ public record Part(Map<String, String> keys, int start, int end) {
         if (!platform.isBlank() && !platform.strip().equalsIgnoreCase("none")) return false;
         String expressions = profiles();
         return expressions.isBlank()
-                || ProfileExpression.holds(expressions, active.isEmpty() ? Set.of("default") : active);
+                || ProfileExpression.matches(expressions, active.isEmpty() ? Set.of("default") : active);
     }
 
     /**

@@ -11,7 +11,7 @@ final class ProfileExpression {
     private static final int LENGTH_MAX = 1024;
 
     /** The token that precedes the subexpression being parsed. */
-    private enum Behind {
+    private enum Context {
         NOTHING,
         PARENTHESIS,
         NEGATION
@@ -30,17 +30,17 @@ final class ProfileExpression {
      *
      * @throws IllegalArgumentException if an expression is malformed
      */
-    static boolean holds(String expressions, Set<String> profiles) {
+    static boolean matches(String expressions, Set<String> profiles) {
         if (expressions.length() > LENGTH_MAX)
             throw new IllegalArgumentException("longer than " + LENGTH_MAX + " characters");
-        boolean holds = false;
+        boolean matches = false;
         for (String each : expressions.split(",", -1))
-            if (!each.isBlank()) holds |= new ProfileExpression(each, profiles).part(Behind.NOTHING);
-        return holds;
+            if (!each.isBlank()) matches |= new ProfileExpression(each, profiles).part(Context.NOTHING);
+        return matches;
     }
 
     // Recursion is bounded by the length of the expression.
-    private boolean part(Behind behind) {
+    private boolean part(Context context) {
         Operands operands = new Operands();
         while (tokens.hasMoreTokens()) {
             String token = tokens.nextToken().strip();
@@ -49,34 +49,34 @@ final class ProfileExpression {
                     // White space is ignored.
                 }
                 case "&", "|" -> operands.joinedBy(token);
-                case "!" -> operands.add(!part(Behind.NEGATION));
+                case "!" -> operands.add(!part(Context.NEGATION));
                 case ")" -> {
-                    boolean whole = operands.together();
-                    if (behind == Behind.PARENTHESIS) return whole;
+                    boolean whole = operands.evaluate();
+                    if (context == Context.PARENTHESIS) return whole;
                     operands = new Operands();
                     operands.add(whole);
                 }
                 default -> {
-                    boolean value = token.equals("(") ? part(Behind.PARENTHESIS) : profiles.contains(token);
-                    if (behind == Behind.NEGATION) return value;
+                    boolean value = token.equals("(") ? part(Context.PARENTHESIS) : profiles.contains(token);
+                    if (context == Context.NEGATION) return value;
                     operands.add(value);
                 }
             }
         }
-        return operands.together();
+        return operands.evaluate();
     }
 
     /** The operands of one operator. */
     private static final class Operands {
-        private String sign = "";
+        private String operator = "";
         private boolean any;
         private boolean all = true;
         private boolean none = true;
 
         void joinedBy(String next) {
-            if (!sign.isEmpty() && !sign.equals(next))
+            if (!operator.isEmpty() && !operator.equals(next))
                 throw new IllegalArgumentException("both & and | (expected: parentheses, as in (a & b) | c)");
-            sign = next;
+            operator = next;
         }
 
         void add(boolean value) {
@@ -85,9 +85,9 @@ final class ProfileExpression {
             none = false;
         }
 
-        boolean together() {
+        boolean evaluate() {
             if (none) throw new IllegalArgumentException("the name of a profile is missing");
-            return sign.equals("&") ? all : any;
+            return operator.equals("&") ? all : any;
         }
     }
 }

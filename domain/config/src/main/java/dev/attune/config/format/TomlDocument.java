@@ -51,18 +51,18 @@ final class TomlDocument {
 
         TomlRewriter rewritten = new TomlRewriter(text);
         try {
-            return whole(MAPPER.readTree(rewritten.text(limits)));
+            return restoreIntegers(MAPPER.readTree(rewritten.text(limits)));
         } catch (JsonProcessingException e) {
             throw invalid(e, rewritten);
         }
     }
 
     /** Converts numbers without a fraction to integers, undoing the exponents that {@link TomlRewriter} adds. */
-    private static JsonNode whole(JsonNode node) {
+    private static JsonNode restoreIntegers(JsonNode node) {
         if (node instanceof ObjectNode object) {
-            object.properties().forEach(each -> each.setValue(whole(each.getValue())));
+            object.properties().forEach(each -> each.setValue(restoreIntegers(each.getValue())));
         } else if (node instanceof ArrayNode list) {
-            for (int i = 0; i < list.size(); i++) list.set(i, whole(list.get(i)));
+            for (int i = 0; i < list.size(); i++) list.set(i, restoreIntegers(list.get(i)));
         } else if (node.isBigDecimal()) {
             int scale = node.decimalValue().scale();
             // A few characters can stand for more digits than there is memory.

@@ -58,22 +58,22 @@ final class Trees {
         Map<String, JsonNode> all = new LinkedHashMap<>();
         JsonNode base = NODES.objectNode();
         TreeBudget budget = new TreeBudget(limits);
-        for (int i = 0; i < parts.size(); i++) if (parts.get(i).isForAll()) base = laid(base, tree.apply(i));
+        for (int i = 0; i < parts.size(); i++) if (parts.get(i).isForAll()) base = override(base, tree.apply(i));
         if (parts.stream().anyMatch(Part::isForAll)) all.put(WITHOUT_PROFILES, base);
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i).isForAll()) continue;
             String who = "for " + parts.get(i).profiles();
             JsonNode below = all.getOrDefault(who, base);
-            all.put(who, laid(budget.copy(below), tree.apply(i)));
+            all.put(who, override(budget.copy(below), tree.apply(i)));
         }
         return all;
     }
 
-    static JsonNode laid(JsonNode lower, JsonNode upper) {
+    static JsonNode override(JsonNode lower, JsonNode upper) {
         if (!(lower instanceof ObjectNode below) || !(upper instanceof ObjectNode above)) return upper;
         above.properties().forEach(each -> {
             JsonNode old = below.get(each.getKey());
-            below.set(each.getKey(), old == null ? each.getValue() : laid(old, each.getValue()));
+            below.set(each.getKey(), old == null ? each.getValue() : override(old, each.getValue()));
         });
         return below;
     }

@@ -31,7 +31,7 @@ public final class YamlScalar {
         if (value.length() > DIGITS_MAX || !tag.equals(Tag.INT) && !tag.equals(Tag.FLOAT)) return value;
         try {
             String digits = value.replace("_", "");
-            return tag.equals(Tag.INT) ? whole(digits).toString() : fraction(value, digits);
+            return tag.equals(Tag.INT) ? parseInteger(digits).toString() : fraction(value, digits);
         } catch (NumberFormatException e) {
             // The value has an explicit number tag, but is not a number.
             return value;
@@ -72,7 +72,7 @@ public final class YamlScalar {
         return nodes.textNode(value);
     }
 
-    private static BigInteger whole(String digits) {
+    private static BigInteger parseInteger(String digits) {
         boolean negative = digits.startsWith("-");
         String size = negative || digits.startsWith("+") ? digits.substring(1) : digits;
         BigInteger value;

@@ -169,7 +169,7 @@ public final class FilePlanner {
         checkBase(file, present, metadata);
         Pointer pointer = present.filter(p -> !p.isDeleted()).orElseThrow(() -> notFound(file));
 
-        Release release = made(pointer.latest() + 1, pointer.stable(), text, ReleaseKind.NORMAL, metadata);
+        Release release = createRelease(pointer.latest() + 1, pointer.stable(), text, ReleaseKind.NORMAL, metadata);
         List<GrayRule> rules = rule.laidInto(pointer.gray(), release.number());
         Pointer moved = pointer.with(pointer.stable(), release.number(), pointer.sha256(), rules, metadata);
         return new FilePlan.Publish(
@@ -347,7 +347,7 @@ public final class FilePlanner {
         // format.
         if (same && !bound.changesFormat() && !refers(hashed.bytes())) return new FilePlan.Unchanged(stable);
         long number = present.map(Pointer::latest).orElse(0L) + 1;
-        Release release = made(number, stable, hashed, kind, metadata);
+        Release release = createRelease(number, stable, hashed, kind, metadata);
         List<GrayRule> gray = present.map(Pointer::gray).orElse(List.of());
         Pointer moved = new Pointer(number, number, sha256, metadata.author(), metadata.timeMillis(), 0, gray);
         if (metadata.rollout() != 0) {
@@ -388,7 +388,7 @@ public final class FilePlanner {
         }
     }
 
-    private static Release made(long number, long parent, Content text, ReleaseKind kind, ReleaseMetadata metadata) {
+    private static Release createRelease(long number, long parent, Content text, ReleaseKind kind, ReleaseMetadata metadata) {
         return new Release(
                 number,
                 kind,

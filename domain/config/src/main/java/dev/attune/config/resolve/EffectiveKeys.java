@@ -31,11 +31,11 @@ public record EffectiveKeys(Map<String, Value> values, Set<Layer> layers) {
         Set<Layer> layers = new LinkedHashSet<>();
         // A repeated import adds nothing, and hashing its layer reads all its keys.
         Set<FileName> seen = new LinkedHashSet<>();
-        lay(top, name -> seen.add(name) ? find.apply(name) : null, new MergedKeys(), values, layers);
+        addLayer(top, name -> seen.add(name) ? find.apply(name) : null, new MergedKeys(), values, layers);
         return new EffectiveKeys(values, layers);
     }
 
-    private static void lay(
+    private static void addLayer(
             Layer layer,
             Function<FileName, @Nullable Layer> find,
             MergedKeys merged,
@@ -47,7 +47,7 @@ public record EffectiveKeys(Map<String, Value> values, Set<Layer> layers) {
             values.put(key, new Value(layer.keys().getOrDefault(key, ""), layer));
         for (FileName each : layer.imports()) {
             Layer below = find.apply(each);
-            if (below != null) lay(below, find, merged, values, layers);
+            if (below != null) addLayer(below, find, merged, values, layers);
         }
     }
 

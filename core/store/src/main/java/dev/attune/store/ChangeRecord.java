@@ -6,8 +6,8 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.MalformedException;
 
 /**
- * One change of one key as it lies in the {@link RevisionStore}: kind, create revision, version, lease, key, value and
- * seal. The revision is its address.
+ * Encodes one change of a key for the {@link RevisionStore}: kind, create revision, version, lease, key, value and
+ * checksum. The revision is not stored, because it is the record's address.
  */
 final class ChangeRecord {
     private static final int PUT = 1;
@@ -15,7 +15,7 @@ final class ChangeRecord {
 
     private ChangeRecord() {}
 
-    /** The record of {@code change}; a delete is a change of version 0. */
+    /** Encodes a change. A delete has version 0. */
     static byte[] encode(KeyValue change, int sub) {
         Bytes key = change.key();
         Bytes value = change.value();
@@ -35,7 +35,7 @@ final class ChangeRecord {
         return decode(record, revision, sub, true);
     }
 
-    /** The value is checked, and not copied. */
+    /** Decodes a record without copying its value. The checksum still covers the value. */
     static KeyValue withoutValue(Bytes record, long revision, int sub) {
         return decode(record, revision, sub, false);
     }

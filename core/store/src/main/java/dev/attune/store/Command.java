@@ -4,11 +4,11 @@ import dev.attune.model.RequestId;
 import dev.attune.model.kv.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** What the log carries: the only inputs that change the state. */
+/** A command in the replicated log. Commands are the only inputs that change the state. */
 public sealed interface Command {
     <R> R match(Cases<R> cases);
 
-    /** One branch per kind, so that a new kind fails to compile until every reader handles it. */
+    /** Handles each kind of command in a separate method, so that an unhandled kind is a compile error. */
     interface Cases<R> {
         R mutate(Mutate mutate);
 
@@ -28,7 +28,7 @@ public sealed interface Command {
     /**
      * Runs a put, delete or transaction.
      *
-     * @param requestId when present, a repeat returns the first result instead of running again (G4)
+     * @param requestId if present, a retry returns the first result instead of running again (G4)
      */
     record Mutate(@Nullable RequestId requestId, Operation operation) implements Command {
         @Override
@@ -37,7 +37,7 @@ public sealed interface Command {
         }
     }
 
-    /** Forgets history before {@code revision}; the newest state of each key at that revision stays readable. */
+    /** Compacts the history before {@code revision}. The state of each key at that revision stays readable. */
     record Compact(long revision) implements Command {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -58,7 +58,7 @@ public sealed interface Command {
         }
     }
 
-    /** Ends a lease on request and deletes its keys at one revision. */
+    /** Revokes a lease and deletes its keys at one revision. */
     record RevokeLease(long id) implements Command {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -67,8 +67,8 @@ public sealed interface Command {
     }
 
     /**
-     * The leader of {@code term} keeps the time of all leases from now on: what an earlier one saw expire and could not
-     * end any more has no effect, because somebody may have kept it alive since.
+     * Makes the leader of {@code term} responsible for expiring leases. Late expiry commands of earlier leaders then
+     * have no effect, because the lease may have been renewed since.
      */
     record KeepLeases(long term) implements Command {
         @Override
@@ -77,7 +77,7 @@ public sealed interface Command {
         }
     }
 
-    /** Ends a lease like {@link RevokeLease}, unless another than the leader of {@code term} keeps its time. */
+    /** Revokes an expired lease, but only if the leader of {@code term} is still responsible for leases. */
     record ExpireLease(long id, long term) implements Command {
         @Override
         public <R> R match(Cases<R> cases) {

@@ -14,8 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be refused without looking at the state, so that a host refuses it before it reaches the log. The rules and
- * their reach are etcd's.
+ * The checks that need no state, so that a host can refuse a command before it reaches the log. The rules are etcd's.
  */
 public final class CommandCheck {
     /** Starts the message for a transaction with too many operations. The etcd API has its own text for it. */
@@ -24,12 +23,15 @@ public final class CommandCheck {
     /** Ends the message for a key that a transaction writes twice. The etcd API has its own text for it. */
     public static final String WRITTEN_TWICE = " written twice in one transaction";
 
-    /** Most compares, and most operations of either branch, of one transaction; nested ones share the allowance. */
+    /**
+     * The maximum number of compares, and of operations per branch, in a transaction. Nested transactions share the
+     * limit.
+     */
     public static final int TXN_OPERATIONS_MAX = 128;
 
     private CommandCheck() {}
 
-    /** Throws {@link AttuneException} with {@code INVALID_ARGUMENT} when {@code operation} can never be carried out. */
+    /** Throws {@link AttuneException} with {@code INVALID_ARGUMENT} if the operation is invalid in every state. */
     public static void check(Operation operation) {
         check(operation, TXN_OPERATIONS_MAX);
     }
@@ -79,9 +81,9 @@ public final class CommandCheck {
     }
 
     /**
-     * What a branch writes, refusing a key that is put twice or put and deleted. As in etcd, the open end {@code \0} of
-     * a delete is compared as that byte here, so a delete without upper bound never overlaps a put; and what two nested
-     * transactions of one branch delete is compared with the puts after them only.
+     * Collects the writes of a branch, and refuses a key that is put twice, or put and deleted. As in etcd, the open
+     * end {@code \0} of a delete is compared as a plain byte, so an unbounded delete never overlaps a put. Also as in
+     * etcd, the deletes of a nested transaction are compared only with the puts that are collected after it.
      */
     private static Writes writesOf(List<Operation> branch) {
         Writes writes = new Writes(new LinkedHashSet<>(), new ArrayList<>());
@@ -108,7 +110,7 @@ public final class CommandCheck {
     }
 
     private record Writes(Set<Bytes> puts, List<KeyRange> deletes) {
-        /** Adds a put; one that {@code exclusive} holds may be there already, because only one of the two runs. */
+        /** Adds a put. A key in {@code exclusive} may be repeated, because only one of the two branches runs. */
         void put(Bytes key, @Nullable Set<Bytes> exclusive) {
             boolean repeated = !puts.add(key) && (exclusive == null || !exclusive.contains(key));
             if (repeated || deleted(key)) throw refused("key: " + key + WRITTEN_TWICE);

@@ -7,9 +7,9 @@ import dev.attune.model.wire.KvCodec;
 import dev.attune.model.wire.MalformedException;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes ↔ {@link Command}, as the log carries it. Wire-stable: numbers are only ever added. */
+/** Encodes and decodes {@link Command}s for the log. The wire format is stable: numbers are only ever added. */
 public final class CommandCodec {
-    /** Larger commands are refused before anything of them is decoded, in bytes. */
+    /** The maximum size of a command, in bytes. A larger one is refused before it is decoded. */
     public static final int COMMAND_BYTES_MAX = 16 << 20;
 
     private static final int MUTATE = 1;

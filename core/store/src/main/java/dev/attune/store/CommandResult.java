@@ -5,12 +5,12 @@ import dev.attune.model.kv.OperationResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applying one {@link Command} returned: the same on every member.
+ * The result of applying a {@link Command}. It is the same on every member.
  *
- * @param revision the store's revision after the command, also when nothing changed or it was refused
- * @param error null when it was carried out
- * @param message for people; empty without error
- * @param result of a mutation; null for other commands and for errors
+ * @param revision the store revision after the command, even if it changed nothing or was refused
+ * @param error null on success
+ * @param message the error message; empty on success
+ * @param result the result of a mutation; null for other commands and for errors
  */
 public record CommandResult(
         long revision, @Nullable ErrorCode error, String message, @Nullable OperationResult result) {

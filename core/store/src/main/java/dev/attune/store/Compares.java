@@ -4,15 +4,15 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 
-/** Decides the guards of a transaction against the newest state, as etcd does. */
+/** Evaluates the compares of a transaction against the current state, as etcd does. */
 final class Compares {
     private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0, 0);
 
     private Compares() {}
 
     /**
-     * Whether every key of the range compares so. A range without keys compares like one key whose numbers are all 0;
-     * for a value compare it is false, since no bytes could mean "none".
+     * Returns whether every key of the range satisfies the compare. An empty range compares like one key whose numbers
+     * are all 0. A value compare on it is false, because no value can represent a missing key.
      */
     static boolean holds(Compare compare, Versions versions) {
         boolean byValue = compare.target() == Compare.Target.VALUE;

@@ -5,8 +5,8 @@ import dev.attune.model.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lies in a {@link RevisionStore} or a snapshot is not what was written: a checksum or the state hash differs, or
- * something is missing. The member must not serve from it; it starts again from an intact snapshot and the log (G7).
+ * Thrown when a {@link RevisionStore} or a snapshot is corrupt: a checksum or the state hash does not match, or data is
+ * missing. The member must not serve from it, and restarts from an intact snapshot and the log (G7).
  */
 public final class DamagedStateException extends AttuneException {
     public DamagedStateException(String message) {

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs operations against the keys, as etcd does: a transaction first chooses its branches and checks what they need,
- * all against the state before it, and only then changes anything; so it is refused as a whole or runs as a whole.
+ * Runs operations against the keys, as etcd does. A transaction first chooses its branches and checks their
+ * preconditions against the state before it, and only then writes. It therefore runs or is refused as a whole.
  */
 final class Evaluator {
     private final Versions versions;
@@ -26,7 +26,7 @@ final class Evaluator {
         this.leases = leases;
     }
 
-    /** Runs a checked operation; what it changes shares one revision. Refusals leave the state as it was. */
+    /** Runs a checked operation. All its changes get the same revision. A refusal leaves the state unchanged. */
     OperationResult mutate(Operation operation, ResultMeter meter) {
         ArrayDeque<Boolean> branches = new ArrayDeque<>();
         plan(operation, branches);
@@ -42,12 +42,15 @@ final class Evaluator {
         return run(operation, branches, meter);
     }
 
-    /** Notes for each transaction on the way, in order, whether it succeeds; refuses what cannot be run. */
+    /**
+     * Records in order whether the compares of each reached transaction succeed, and refuses an operation that cannot
+     * run.
+     */
     private void plan(Operation operation, ArrayDeque<Boolean> branches) {
         if (operation instanceof Operation.Range range) {
             versions.requireReadable(range.revision());
         } else if (operation instanceof Operation.Put put) {
-            // A put alone looks at its lease first, one in a transaction at its key first, as in etcd.
+            // As in etcd, a single put checks its lease first, and a put in a transaction checks its key first.
             requireLease(put);
             requirePuttable(put);
         } else if (operation instanceof Operation.Txn txn) {
@@ -141,7 +144,10 @@ final class Evaluator {
         return new OperationResult.Put(put.previous() && previous != null && meter.add(previous) ? previous : null);
     }
 
-    /** What keepValue and keepLease refer to: the key now or, when this transaction deleted it, as it was before. */
+    /**
+     * Returns the entry that keepValue and keepLease refer to: the current one, or the one that this transaction
+     * deleted.
+     */
     private @Nullable KeyValue kept(@Nullable KeyValue now, @Nullable KeyHistory history) {
         if (now != null || history == null) return now;
         return versions.at(history, versions.revision());
@@ -163,7 +169,7 @@ final class Evaluator {
         return new OperationResult.Delete(found.size(), previous);
     }
 
-    /** Ends a lease and deletes its keys at one revision. */
+    /** Revokes a lease and deletes its keys at one revision. */
     void revoke(long leaseId) {
         for (Bytes key : List.copyOf(leases.keysOf(leaseId))) {
             KeyHistory history = versions.history(key);

@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * The running sum behind {@link StateHash}: each part of the state is digested to two 64-bit lanes, which are added when
- * the part appears and subtracted when it goes, so the order of parts does not matter. One thread.
+ * The running sum behind {@link StateHash}. Each part of the state is hashed to two 64-bit lanes, which are added when
+ * the part is created and subtracted when it is removed, so the order does not matter. Not thread-safe.
  */
 final class HashSum {
     private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -22,12 +22,12 @@ final class HashSum {
         digest(space, number, content, length, 1);
     }
 
-    /** Takes away what {@link #add} added for the same arguments. */
+    /** Reverses {@link #add} with the same arguments. */
     void subtract(long space, long number, byte[] content, int length) {
         digest(space, number, content, length, -1);
     }
 
-    /** The sum together with the two scalars that belong to every state. */
+    /** Returns the state hash, which combines the sum with the current and the compacted revision. */
     StateHash with(long revision, long compacted) {
         long a = mix(revision * ODD_A + compacted);
         return new StateHash(high + a, low + mix(a + ODD_C));

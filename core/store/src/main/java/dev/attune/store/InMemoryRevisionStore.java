@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InMemoryRevisionStore implements RevisionStore {
     private final ConcurrentSkipListMap<Place, Bytes> records = new ConcurrentSkipListMap<>();
-    // What each place held before the running batch first wrote to it, oldest first.
+    // The undo log of the open batch: the previous record at each written position, oldest first.
     private final List<Former> uncommitted = new ArrayList<>();
 
     @Override

@@ -4,7 +4,7 @@ import dev.attune.model.Bytes;
 import java.util.Arrays;
 
 /**
- * Where the retained changes of one key lie, oldest first, and what its newest state is but for the value.
+ * The positions of a key's retained changes, oldest first, and its current state without the value.
  *
  * <p>Invariant: entries ascend by (revision, sub); {@code version} is 0 exactly when the newest entry is a delete.
  */
@@ -25,7 +25,7 @@ final class KeyHistory {
     private long lastRevision;
     // sub << 1, plus 1 for a delete
     private int lastMark;
-    // Entries before the last one; most keys have none, so the last one lies in fields.
+    // The entries before the last one. Most keys have none, so the last entry is stored in fields.
     private int[] older = NONE;
     private int olderCount;
 
@@ -124,9 +124,9 @@ final class KeyHistory {
     }
 
     /**
-     * How many of the oldest entries nobody may ask for once {@code compacted} is the oldest readable revision: all
-     * before it except the one that is the key's state there. Every change at {@code compacted} itself stays, also a
-     * delete, because a watch may start there (W3).
+     * Returns how many of the oldest entries are unreachable once {@code compacted} is the oldest readable revision:
+     * all before it, except the one that gives the key's state at that revision. Every change at {@code compacted}
+     * itself is retained, even a delete, because a watch may start there (W3).
      */
     int droppable(long compacted) {
         int before = find(compacted - 1);
@@ -135,7 +135,10 @@ final class KeyHistory {
         return changedThere || deletedAt(before) ? before + 1 : before;
     }
 
-    /** No compaction below this revision finds anything {@link #droppable}. Unless it is {@link #NEVER}, further changes leave it as it is. */
+    /**
+     * Returns the lowest compaction revision at which an entry can be {@link #droppable}. Unless it is {@link #NEVER},
+     * further changes do not affect it.
+     */
     long droppableFrom() {
         if (isEmpty()) return NEVER;
         if (deletedAt(0)) return revisionAt(0);

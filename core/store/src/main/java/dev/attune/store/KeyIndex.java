@@ -15,14 +15,13 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every key with a retained change: by hash for single keys, in order for ranges. Deleted keys are kept apart, so that a
- * range of the newest state costs what is in it, however many keys have come and gone there since the last compaction.
- * It also remembers which keys have something to forget, by the revision that made it so, so that compaction touches
- * only those.
+ * Indexes every key with a retained change: by hash for single keys, and sorted for ranges. Deleted keys are stored
+ * separately, so that they do not slow down range reads of the current state. The index also queues the keys that have
+ * superseded changes by revision, so that a compaction visits only those.
  */
 final class KeyIndex {
-    // What a key takes beside its name, with references of four bytes: its history, the name's wrappers, its places
-    // here.
+    // The memory of a key apart from its name, with 4-byte references: its history, the name's wrappers and the index
+    // entries.
     private static final int KEY_OVERHEAD_BYTES = 156;
 
     private final Map<Bytes, KeyHistory> byKey = new HashMap<>();
@@ -39,14 +38,14 @@ final class KeyIndex {
         return byKey.get(key);
     }
 
-    /** The histories in {@code range} of keys that live now, by key. */
+    /** Returns the histories of the existing keys in {@code range}, sorted by key. */
     Iterable<KeyHistory> live(KeyRange range) {
         if (!range.isSingleKey()) return live.in(range);
         KeyHistory one = byKey.get(range.start());
         return one == null || !one.live() ? Collections.emptyList() : Collections.singletonList(one);
     }
 
-    /** How many keys live now in a range that is no single key. */
+    /** Returns the number of existing keys in a range, which must not be a single key. */
     long liveCount(KeyRange range) {
         return live.count(range);
     }
@@ -106,7 +105,7 @@ final class KeyIndex {
         return ofLiving ? live : deleted;
     }
 
-    /** Forgets what nobody may ask for any more; {@code dropped} receives each entry before it is removed. */
+    /** Drops the changes that the compaction makes unreachable. {@code dropped} receives each before it is removed. */
     void compact(long compacted, Dropped dropped) {
         List<Superseded> again = new ArrayList<>();
         while (!superseded.isEmpty() && superseded.element().from() <= compacted) {
@@ -134,7 +133,7 @@ final class KeyIndex {
         return byKey.size();
     }
 
-    /** About how much of the heap this takes, the keys' earlier changes not counted. */
+    /** Returns the approximate heap size of the index, without the keys' earlier changes. */
     long heapBytes() {
         return heapBytes;
     }
@@ -160,7 +159,10 @@ final class KeyIndex {
         void dropped(long revision, int sub);
     }
 
-    /** A key with its {@link KeyHistory#droppableFrom}: to ask the key at each comparison takes near half of a compaction. */
+    /**
+     * A key with its cached {@link KeyHistory#droppableFrom}. Computing it in each comparison would nearly double the
+     * time of a compaction.
+     */
     private record Superseded(long from, KeyHistory history) implements Comparable<Superseded> {
         Superseded(KeyHistory history) {
             this(history.droppableFrom(), history);
@@ -172,7 +174,7 @@ final class KeyIndex {
         }
     }
 
-    /** Two ascending runs of different keys as one. */
+    /** Merges two sorted sequences that have no key in common. */
     private static final class Merged implements Iterator<KeyHistory> {
         private final Iterator<KeyHistory> left;
         private final Iterator<KeyHistory> right;

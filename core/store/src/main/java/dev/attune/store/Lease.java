@@ -1,7 +1,7 @@
 package dev.attune.store;
 
 /**
- * A lease as of now. Its remaining time is not state: the leader's host measures it.
+ * A lease. Its remaining time is not replicated state: the leader's host measures it.
  *
  * @param id never 0
  * @param ttlMillis time to live without keep-alive, in milliseconds

@@ -12,12 +12,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The leader's deadlines of leases, by its monotonic clock. Deadlines are not state: whoever becomes leader gives every
- * lease its full time again, so a lease may live longer than its time but never shorter. That time begins once the
- * claim to keep it is in the log ({@link Command.KeepLeases}): from then on no expiry that an earlier leader saw can end
- * anything.
+ * Tracks lease deadlines on the leader, with its monotonic clock. Deadlines are not replicated: a new leader gives
+ * every lease its full TTL again, so a lease may outlive its TTL but never expires early. The TTL starts when the
+ * leader's {@link Command.KeepLeases} is in the log; after that, expiry commands of earlier leaders have no effect.
  *
- * <p>Safe to share between threads.
+ * <p>Thread-safe.
  */
 public final class LeaseClock {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -31,15 +30,17 @@ public final class LeaseClock {
     private boolean changed;
 
     /**
-     * @param nanoTime any clock that does not go back
-     * @param leases those of this member's state
+     * Creates a clock.
+     *
+     * @param nanoTime a monotonic clock
+     * @param leases returns the leases in this member's state
      */
     public LeaseClock(LongSupplier nanoTime, Supplier<Collection<Lease>> leases) {
         this.nanoTime = nanoTime;
         this.leases = leases;
     }
 
-    /** This member began to lead in {@code nowTerm}, or ceased to. */
+    /** Reports that this member became the leader in {@code nowTerm}, or lost the leadership. */
     public synchronized void leadershipChanged(boolean nowLeading, long nowTerm) {
         running.clear();
         leading = nowLeading;
@@ -48,17 +49,20 @@ public final class LeaseClock {
         changed = nowLeading;
     }
 
-    /** Leases were granted or ended. */
+    /** Reports that leases were granted or removed. */
     public synchronized void leasesChanged() {
         changed = true;
     }
 
-    /** The term to be claimed through the log; empty when that is done, there is no lease, or this member does not lead. */
+    /**
+     * Returns the term for which {@link Command.KeepLeases} must still be proposed. Empty if that is done, there is no
+     * lease, or this member is not the leader.
+     */
     public synchronized OptionalLong unclaimed() {
         return leading && !claimed && !leases.get().isEmpty() ? OptionalLong.of(term) : OptionalLong.empty();
     }
 
-    /** The claim of {@code ofTerm} is in the state: all leases have their full time from now on. */
+    /** Reports that the claim for {@code ofTerm} was applied. Every lease starts its full TTL now. */
     public synchronized void claimed(long ofTerm) {
         if (!leading || claimed || ofTerm != term) return;
         claimed = true;
@@ -66,7 +70,10 @@ public final class LeaseClock {
         reconcile();
     }
 
-    /** The full time again; fails unless this member leads, has claimed that, and knows the lease. */
+    /**
+     * Renews a lease and returns its TTL. Fails unless this member is the leader, has claimed its term, and knows the
+     * lease.
+     */
     public synchronized long keepAlive(long id) {
         Running lease = require(id);
         // The expiry may already be in the log, so a renewal must not be acknowledged.
@@ -75,13 +82,15 @@ public final class LeaseClock {
         return lease.ttlMillis;
     }
 
-    /** What is left of the lease's time; fails as {@link #keepAlive} does. */
+    /** Returns the remaining TTL. Fails unless this member is the leader, has claimed its term, and knows the lease. */
     public synchronized long remainingMillis(long id) {
         Running lease = require(id);
         return Math.max(0, (lease.deadlineNanos - nanoTime.getAsLong()) / NANOS_PER_MILLI);
     }
 
-    /** What ends the leases whose time is over and which were not named since {@link #again}; for the log. */
+    /**
+     * Returns the commands to propose for expired leases. Each lease is returned once, unless {@link #again} is called.
+     */
     public synchronized List<Command.ExpireLease> expired() {
         if (!leading || !claimed) return List.of();
         reconcile();
@@ -95,13 +104,15 @@ public final class LeaseClock {
         return over;
     }
 
-    /** An expiry certainly had no effect: the lease is named again. */
+    /** Reports that an expiry command certainly had no effect, so that {@link #expired} returns the lease again. */
     public synchronized void again(long id) {
         Running lease = running.get(id);
         if (lease != null) lease.ending = false;
     }
 
-    /** An expiry is in the state. A lease of the same id that is there now was granted since, and has its full time. */
+    /**
+     * Reports that an expiry was applied. If a lease with this id exists now, it is a new one and gets its full TTL.
+     */
     public synchronized void ended(long id) {
         running.remove(id);
         changed = true;
@@ -110,7 +121,7 @@ public final class LeaseClock {
     /** Forgets the deadline of a revoked lease, so that a new lease with the same id does not inherit it. */
     public synchronized void revoked(long id) {
         Running lease = running.get(id);
-        // An expiry that is on its way would end the new lease too, so keep-alives must still fail.
+        // An expiry in flight would revoke the new lease too, so keep-alives must still fail.
         if (lease != null && !lease.ending) ended(id);
     }
 

@@ -20,15 +20,15 @@ final class Leases {
     /** As etcd: 9 000 000 000 seconds, in milliseconds. */
     static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
 
-    /** Lease records lie at revision 0 from here on. */
+    /** The first sub of the lease records, which are stored at revision 0. */
     static final int FIRST_SUB = 1;
 
     private static final long SPACE = -1;
 
-    // No lease has this id; the record under it holds a term in the place of a time.
+    // No lease has this id. Its record holds the term of the leader that expires leases, in place of a TTL.
     private static final long KEEPER = 0;
 
-    // With its record, and its deadline on the leader.
+    // Includes the lease's record, and its deadline on the leader.
     private static final int LEASE_BYTES = 384;
     private static final int ATTACHMENT_BYTES = 40;
 
@@ -76,7 +76,7 @@ final class Leases {
         return new Held(number, slots.add(record), record, new TreeSet<>());
     }
 
-    /** The leader of {@code term} keeps the leases' time from now on; refused when a later one does. */
+    /** Makes the leader of {@code term} responsible for expiring leases. Refused if a later leader already is. */
     void keptBy(long term) {
         Held before = keeper;
         if (before != null && before.ttlMillis() == term) return;
@@ -88,7 +88,7 @@ final class Leases {
         keeper = stored(KEEPER, term);
     }
 
-    /** Refuses unless the leader of {@code term} keeps the leases' time. */
+    /** Fails unless the leader of {@code term} is responsible for expiring leases. */
     void requireKeeper(long term) {
         long kept = keeper == null ? 0 : keeper.ttlMillis();
         if (kept != term) throw notKeeper(term, kept);

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Histories in the order of their keys, as a tree of short sorted pages: some 7 bytes for a key, where a node of a tree takes
- * 40. Not changed while somebody iterates.
+ * Key histories sorted by key, in a tree of short pages. This takes about 7 bytes per key, compared with 40 for a tree
+ * node. It must not be modified during an iteration.
  */
 final class OrderedKeys {
     private static final int PAGE_KEYS_MAX = 64;
@@ -28,7 +28,7 @@ final class OrderedKeys {
         clear();
     }
 
-    /** Adds one whose key is not here. */
+    /** Adds a history whose key is not present yet. */
     void add(KeyHistory history) {
         Map.Entry<Bytes, List<KeyHistory>> found = pageOf(history.key());
         List<KeyHistory> page = found.getValue();
@@ -46,20 +46,20 @@ final class OrderedKeys {
         else pages.put(history.key(), new ArrayList<>(List.of(history)));
     }
 
-    /** Does nothing when it is not here. */
+    /** Removes a history, if it is present. */
     void remove(KeyHistory history) {
         Map.Entry<Bytes, List<KeyHistory>> found = pageOf(history.key());
         found.getValue().remove(history);
         if (found.getValue().isEmpty() && !found.getKey().isEmpty()) pages.remove(found.getKey());
     }
 
-    /** Those of a range that is no single key. */
+    /** Returns the histories in a range, which must not be a single key. */
     Iterable<KeyHistory> in(KeyRange range) {
         if (isEmpty(range)) return Collections.emptyList();
         return () -> new Walk(range);
     }
 
-    /** How many a range has that is no single key; looks at each page, not at each key. */
+    /** Counts the keys in a range, which must not be a single key. Visits each page, but not each key. */
     long count(KeyRange range) {
         return isEmpty(range) ? 0 : new Walk(range).countRest();
     }
@@ -77,7 +77,7 @@ final class OrderedKeys {
         return Objects.requireNonNull(pages.floorEntry(key));
     }
 
-    /** How many keys of the page are less than this one. */
+    /** Returns the number of keys in the page that are less than this one. */
     private static int below(List<KeyHistory> page, Bytes key) {
         int low = 0;
         int high = page.size();

@@ -8,10 +8,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds whose range holds a key: single keys by hash, wider ranges in a treap ordered by start where each node knows
- * the greatest end below it. Each element has its own range and is added once. One thread.
+ * Finds the elements whose range contains a key. Single keys are in a hash map. Wider ranges are in a treap ordered by
+ * start, where each node stores the greatest end in its subtree. Each element has its own range and is added once. Not
+ * thread-safe.
  *
- * <p>The priorities that balance the treap come from a counter, mixed, so that the same calls build the same tree.
+ * <p>The treap's priorities are a hash of a counter, so the same calls build the same tree.
  */
 final class RangeIndex<T> {
     private final Map<Bytes, Cell<T>> single = new HashMap<>();
@@ -69,7 +70,7 @@ final class RangeIndex<T> {
         if (at == null) return null;
         if (at.element == element) return merge(at.left, at.right);
         int order = range.start().compareTo(at.range.start());
-        // After rotations equal starts may lie on either side.
+        // After rotations, equal starts may be on either side.
         if (order <= 0) at.left = delete(at.left, range, element);
         if (order >= 0) at.right = delete(at.right, range, element);
         at.update();

@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of the newest revisions, bounded in bytes, so that live watches and reads need not decode them again. The revisions held
- * are contiguous and end at the newest.
+ * Caches the changes of the newest revisions up to a size limit, so that live watches and reads need not decode them
+ * again. The cached revisions are contiguous and end at the newest.
  */
 final class RecentRevisions {
     private static final int CHANGE_BYTES = 120;
 
     private final long bytesMax;
-    // A ring: the revision first + i lies at (head + i) modulo the length, a power of two.
+    // A ring buffer: revision first + i is at (head + i) modulo the length, which is a power of two.
     private @Nullable RevisionChanges[] ring = new RevisionChanges[64];
     private int head;
     private int count;
@@ -26,13 +26,13 @@ final class RecentRevisions {
         this.bytesMax = bytesMax;
     }
 
-    /** Adds a change of the revision that is being made. */
+    /** Adds a change to the revision in progress. */
     void add(KeyValue change) {
         runningBytes += CHANGE_BYTES + change.key().size() + change.value().size();
         if (runningBytes <= bytesMax) running.add(change);
     }
 
-    /** Completes the revision that was being made; revisions come one after the other. */
+    /** Completes the revision in progress. Revisions must be consecutive. */
     void complete(long revision) {
         if (runningBytes > bytesMax) {
             clear();

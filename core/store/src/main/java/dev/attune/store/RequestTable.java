@@ -13,21 +13,21 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which requests were applied and what they returned, so that a repeat has no second effect (G4).
+ * Records the applied requests and their results, so that retries are idempotent (G4).
  *
- * <p>A client's entries end when it says that it has their answers ({@link RequestId#completedBelow()}); what it names
- * as answered is refused from then on. The table holds a bounded number of entries and of result bytes: the oldest
- * entries go first, and the oldest results are forgotten before their entries. All of it depends only on the commands
- * applied, in their order.
+ * <p>A client's entries are dropped when it acknowledges their responses ({@link RequestId#completedBelow()}), and
+ * those requests are refused from then on. The number of entries and the size of their results are limited: the oldest
+ * entries are evicted first, and the oldest results are dropped before their entries. The content depends only on the
+ * applied commands and their order.
  *
- * <p>The records are part of the state hash, so all versions must retain the same ones. They are in the {@link RevisionStore}, and only
- * their index is in memory.
+ * <p>The records are part of the state hash, so all versions must retain the same ones. They are in the
+ * {@link RevisionStore}, and only their index is in memory.
  */
 final class RequestTable {
-    /** Larger results are not kept, in bytes. */
+    /** The maximum size of a retained result, in bytes. */
     static final int RESULT_BYTES_MAX = 64 << 10;
 
-    /** Request records lie at revision 0 from here on. */
+    /** The first sub of the request records, which are stored at revision 0. */
     static final int FIRST_SUB = 1 << 30;
 
     private static final long SPACE = -2;
@@ -106,7 +106,7 @@ final class RequestTable {
         unflushedBytes = 0;
     }
 
-    /** The seal of a request record does not cover its slot, so this compares the record with the index. */
+    /** The checksum of a request record does not cover its slot, so this compares the record with the index. */
     private byte[] read(int slot) {
         byte[] record = SealedRecord.check(slots.read(slot, revisions), 0, FIRST_SUB);
         Decoder in = new Decoder(record);

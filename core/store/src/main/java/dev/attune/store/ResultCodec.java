@@ -7,7 +7,7 @@ import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.KvCodec;
 import dev.attune.model.wire.MalformedException;
 
-/** Bytes ↔ {@link CommandResult}. Wire-stable: numbers are only ever added. */
+/** Encodes and decodes {@link CommandResult}s. The wire format is stable: numbers are only ever added. */
 public final class ResultCodec {
     private ResultCodec() {}
 

@@ -4,12 +4,12 @@ import dev.attune.model.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the values lie, by revision; the ordered key index stays in memory above it. Declared for the state machine.
+ * Stores the state machine's values by revision. The ordered key index stays in memory above it.
  *
- * <p>Records at revision 0 are the state machine's own small ones (applied index, leases, request ids …), kept beside
- * the data in the same commit. {@link #put}, {@link #commit}, {@link #freeze} and {@link #clear} are called by the one
- * thread that owns the state; {@link #get} and {@link #scan} from any thread, also while the owner writes. An
- * exception from any method is fatal to the member.
+ * <p>Revision 0 holds the state machine's own small records (applied index, leases, request ids), which are committed
+ * together with the data. Only the thread that owns the state calls {@link #put}, {@link #commit}, {@link #freeze} and
+ * {@link #clear}. Any thread may call {@link #get} and {@link #scan}, even while the owner writes. An exception from
+ * any method is fatal to the member.
  */
 public interface RevisionStore extends AutoCloseable {
     /**
@@ -24,16 +24,13 @@ public interface RevisionStore extends AutoCloseable {
     /** Visits records with {@code fromRevision <= revision < toRevision} in order, until the visitor returns false. */
     void scan(long fromRevision, long toRevision, Visitor visitor);
 
-    /**
-     * Ends a batch: all of it or nothing is there after a crash. Does not wait for the disk; what is lost is applied
-     * again from the log.
-     */
+    /** Commits a batch atomically. It does not fsync: batches that a crash loses are applied again from the log. */
     void commit();
 
-    /** Gives back some of the space that removed records took, in little time; called between batches, now and then. */
+    /** Reclaims some of the space of removed records, in a short time. Called periodically between batches. */
     default void reclaim() {}
 
-    /** A view as of the last commit that stays as it is while newer batches are committed. */
+    /** Returns a view of the last commit, which later commits do not affect. */
     View freeze();
 
     /** Removes everything, as the start of a restore. */
@@ -42,10 +39,10 @@ public interface RevisionStore extends AutoCloseable {
     @Override
     void close();
 
-    /** Sees one record of a scan. */
+    /** Receives the records of a scan. */
     @FunctionalInterface
     interface Visitor {
-        /** Returns whether the scan goes on. */
+        /** Returns whether to continue the scan. */
         boolean visit(long revision, int sub, Bytes record);
     }
 

@@ -4,11 +4,11 @@ import dev.attune.model.Bytes;
 import java.util.zip.CRC32C;
 
 /**
- * The last four bytes of every record: CRC32C of what precedes them, combined with the place the record belongs to, so
- * that a record read from a wrong place is as damaged as one with a flipped bit (G7).
+ * The checksum in the last four bytes of every record: the CRC32C of the preceding bytes, combined with the record's
+ * position. A record that is read from the wrong position is therefore detected like a flipped bit (G7).
  */
 final class SealedRecord {
-    /** How many bytes a seal takes. */
+    /** The size of the checksum. */
     static final int SEAL_BYTES = 4;
 
     private SealedRecord() {}
@@ -24,7 +24,7 @@ final class SealedRecord {
         return record;
     }
 
-    /** The bytes of {@code record} after checking its seal; the content ends {@link #SEAL_BYTES} before the end. */
+    /** Verifies the checksum and returns the record's bytes. The content ends {@link #SEAL_BYTES} before the end. */
     static byte[] check(Bytes record, long revision, int sub) {
         byte[] all = record.unsafeArray();
         int at = all.length - SEAL_BYTES;

@@ -7,8 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small records kept at revision 0 under numbered slots. Writes are collected and go to the {@link RevisionStore} once
- * per batch, so a record that comes and goes within a batch costs nothing there. One thread.
+ * Small records that are stored in numbered slots at revision 0. Writes are buffered and flushed to the
+ * {@link RevisionStore} once per batch, so a record that is added and removed within a batch is never stored. Not
+ * thread-safe.
  */
 final class SlotRecords {
     private final int firstSub;
@@ -48,7 +49,7 @@ final class SlotRecords {
         dirty.put(slot, null);
     }
 
-    /** Says that the record at {@code sub} was found while opening; returns its slot. */
+    /** Registers the record that was found at {@code sub} while loading, and returns its slot. */
     int found(int sub) {
         used.set(sub - firstSub);
         return sub - firstSub;

@@ -17,7 +17,7 @@ final class SnapshotReader {
     /** No record we write is larger, in bytes; checked before allocation. */
     private static final int RECORD_BYTES_MAX = 64 << 20;
 
-    /** Snapshots up to about this size are checked as a whole before the old state goes. */
+    /** Snapshots up to about this size are verified completely before the old state is dropped. */
     static final long CHECKED_BYTES_MAX = 8L << 20;
 
     private final DataInputStream in;
@@ -33,7 +33,8 @@ final class SnapshotReader {
     }
 
     /**
-     * Fills {@code revisions} and returns the state; on damage after the old state had to go, leaves it empty.
+     * Fills {@code revisions} and returns the state. If corruption is found after the old state was dropped, the store
+     * is left empty.
      *
      * @param replacing called just before the old state is dropped
      */

@@ -72,27 +72,30 @@ public final class Store implements AutoCloseable {
         return Math.max(0, state.versions().compacted());
     }
 
-    /** A digest of the whole state, the applied index apart; equal on members that applied the same commands (G8). */
+    /**
+     * Returns a digest of the state without the applied index. It is equal on members that applied the same commands
+     * (G8).
+     */
     public StateHash stateHash() {
         return state.hash();
     }
 
-    /** How many bytes all changes take that can still be read. */
+    /** Returns the total size of the changes that are still readable, in bytes. */
     public long storedBytes() {
         return state.versions().storedBytes();
     }
 
-    /** How many bytes compactions have removed since this store was opened or restored. */
+    /** Returns the number of bytes that compactions have removed since this store was opened or restored. */
     public long forgottenBytes() {
         return state.versions().forgottenBytes();
     }
 
-    /** How many keys have retained history, deleted ones included. */
+    /** Returns the number of keys with retained history, including deleted keys. */
     public int keyCount() {
         return state.versions().keyCount();
     }
 
-    /** About how much of the heap the index of those keys takes. */
+    /** Returns the approximate heap size of the key index. */
     public long indexBytes() {
         return state.versions().indexBytes();
     }
@@ -122,7 +125,7 @@ public final class Store implements AutoCloseable {
         return state.versions().lastChange(range, at);
     }
 
-    /** The leases as of now, by id. */
+    /** Returns the current leases, sorted by id. */
     public Collection<Lease> leases() {
         return state.leases().all();
     }
@@ -136,15 +139,16 @@ public final class Store implements AutoCloseable {
         return state.leases().keysOf(id);
     }
 
-    /** The lease, unless there is none. */
+    /** Returns the lease, or empty if it does not exist. */
     public Optional<Lease> lease(long id) {
         return Optional.ofNullable(state.leases().get(id));
     }
 
     /**
-     * Applies the encoded command at log position {@code index}, which rises from call to call, and returns the encoded
-     * {@link CommandResult}. Total: malformed bytes and refused commands give a result with an error, the same on every
-     * member, and change nothing. A mutation under a request id that was applied before returns its first result (G4).
+     * Applies the encoded command at log position {@code index}, which must increase with each call, and returns the
+     * encoded {@link CommandResult}. Malformed bytes and refused commands do not throw: they change nothing and give an
+     * error result, which is the same on every member. A mutation whose request id was applied before returns its first
+     * result (G4).
      */
     public byte[] apply(long index, byte[] command) {
         return apply(index, command, RESULT_BYTES_MAX);
@@ -244,9 +248,9 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Replaces the whole state by a snapshot that {@link Frozen#writeTo} wrote, and commits it. A cut or altered stream
-     * is refused with {@link DamagedStateException}. A snapshot of moderate size is checked in memory before anything
-     * is replaced; when a larger one turns out to be damaged, the store is left empty, never half-filled.
+     * Replaces the whole state with a snapshot that {@link Frozen#writeTo} wrote, and commits it. A truncated or
+     * altered stream is refused with {@link DamagedStateException}. A small snapshot is verified in memory before
+     * anything is replaced. If a larger one turns out to be corrupt, the store is left empty, never half-filled.
      */
     public void restore(InputStream snapshot) throws IOException {
         restore(snapshot, SnapshotReader.CHECKED_BYTES_MAX);
@@ -255,12 +259,12 @@ public final class Store implements AutoCloseable {
     void restore(InputStream snapshot, long checkedBytesMax) throws IOException {
         commit();
         SnapshotReader reader = new SnapshotReader(snapshot, checkedBytesMax);
-        // From then on the old state is no more: memory would not hold two.
+        // The old state is released before the rest is loaded, because two states may not fit in memory.
         state = reader.restore(
                 revisions, () -> new StoreState(revisions, options), () -> state = new StoreState(revisions, options));
     }
 
-    /** Gives back some of the space of what was removed; called between batches, now and then. */
+    /** Reclaims some of the space of removed records. Called periodically between batches. */
     public void reclaim() {
         commit();
         revisions.reclaim();

@@ -1,11 +1,11 @@
 package dev.attune.store;
 
 /**
- * Bounds of a store. The two about requests take part in what the state is, so every member must use the same.
+ * The limits of a store. The two request limits affect the replicated state, so they must be equal on every member.
  *
- * @param recentBytesMax how much of the newest history is kept in memory for live watches, in bytes
- * @param requestsMax how many answered requests are remembered (G4); the oldest go first
- * @param requestResultBytesMax how many bytes of their results are kept; the oldest are forgotten first
+ * @param recentBytesMax the size of the newest history that is cached for live watches, in bytes
+ * @param requestsMax the number of applied requests to retain (G4); the oldest are evicted first
+ * @param requestResultBytesMax the total size of their retained results; the oldest are dropped first
  */
 public record StoreOptions(long recentBytesMax, int requestsMax, long requestResultBytesMax) {
     /** The default size of the recent history. */

@@ -9,7 +9,7 @@ import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
 import org.jspecify.annotations.Nullable;
 
-/** Everything one applied index stands for, and what it looks like as records. */
+/** The whole state at one applied index, and its mapping to stored records. */
 final class StoreState {
     private static final int FORMAT = 1;
 
@@ -63,13 +63,13 @@ final class StoreState {
         return hash.with(versions.revision(), versions.compacted());
     }
 
-    /** The encoded first answer when {@code command} repeats a request, else null. */
+    /** Returns the encoded first response if {@code command} is a retry, and otherwise null. */
     byte @Nullable [] answered(Command command) {
         RequestId id = command instanceof Command.Mutate mutate ? mutate.requestId() : null;
         return id == null ? null : requests.answered(id, versions.revision());
     }
 
-    /** Keeps the first answer of a request. */
+    /** Stores the first response to a request. */
     void remember(RequestId id, byte @Nullable [] result) {
         requests.remember(id, versions.revision(), result);
     }
@@ -85,7 +85,7 @@ final class StoreState {
         }
     }
 
-    /** Writes what is not a change of a key; the caller commits. */
+    /** Writes the leases, the requests and the metadata. The caller commits. */
     void flush(RevisionStore revisions) {
         leases.flush(revisions);
         requests.flush();
@@ -102,7 +102,7 @@ final class StoreState {
         revisions.put(0, 0, Bytes.wrap(SealedRecord.seal(meta, 0, 0)));
     }
 
-    /** Takes one record while opening; they come in order, so the scalars first. */
+    /** Loads one record. Records arrive in order, so the metadata comes first. */
     void load(long revision, int sub, Bytes record) {
         if (revision == 0 && sub == 0) loadMeta(record);
         else if (recorded == null) throw new DamagedStateException("record 0.0: missing (expected: first)");
@@ -127,7 +127,7 @@ final class StoreState {
         }
     }
 
-    /** Ends a load, once: what was found must be what was recorded. */
+    /** Completes a load and verifies the state hash. Call this method once. */
     void finishLoading() {
         StateHash found = hash();
         if (recorded != null && !found.equals(recorded))
@@ -136,7 +136,7 @@ final class StoreState {
         requests.finishLoading();
     }
 
-    /** One branch per command kind. */
+    /** Runs each kind of command. */
     private final class Run implements Command.Cases<CommandResult> {
         private final ResultMeter meter;
 

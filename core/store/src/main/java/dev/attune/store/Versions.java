@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys by revision: the index in memory over the values in the {@link RevisionStore}. Changes made between two
- * calls of {@link #endRevision} share one revision. One writer; readers only while nobody writes.
+ * The multi-version key space: an in-memory index over the values in the {@link RevisionStore}. Changes between two
+ * calls of {@link #endRevision} share one revision. It allows one writer, and readers only while no write runs.
  */
 final class Versions {
     private final RevisionStore revisions;
@@ -41,7 +41,7 @@ final class Versions {
         return compacted;
     }
 
-    /** The revision that reads see: within a transaction that has changed something, the one being made. */
+    /** Returns the revision that reads see. Inside a transaction that has written, that is the revision in progress. */
     long readRevision() {
         return changes == 0 ? revision : revision + 1;
     }
@@ -70,17 +70,20 @@ final class Versions {
         return index.get(key);
     }
 
-    /** The keys of {@code range} that live in the newest state, by key. */
+    /** Returns the keys of {@code range} that exist in the current state, sorted by key. */
     Iterable<KeyHistory> live(KeyRange range) {
         return index.live(range);
     }
 
-    /** How many keys live in the newest state, in a range that is no single key. */
+    /** Returns the number of existing keys in a range, which must not be a single key. */
     long liveCount(KeyRange range) {
         return index.liveCount(range);
     }
 
-    /** By key, all of {@code range} that lived at {@code at}, and maybe more: ask {@link #existsAt}. */
+    /**
+     * Returns a sorted superset of the keys of {@code range} that existed at {@code at}. Filter it with
+     * {@link #existsAt}.
+     */
     Iterable<KeyHistory> in(KeyRange range, long at) {
         return at >= readRevision() ? index.live(range) : index.all(range);
     }
@@ -160,7 +163,7 @@ final class Versions {
         write(new KeyValue(indexed, value, create, at, version, leaseId));
     }
 
-    /** Deletes a key that lives. */
+    /** Deletes an existing key. */
     void delete(KeyHistory history) {
         leases.move(history.key(), history.leaseId(), 0);
         write(KeyValue.deleted(history.key(), revision + 1));
@@ -192,7 +195,7 @@ final class Versions {
         recent.complete(revision);
     }
 
-    /** Forgets what only revisions before {@code at} could show. */
+    /** Compacts the history before {@code at}. */
     void compact(long at) {
         if (at <= compacted)
             throw new AttuneException(

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The matching events of one revision or, when split, a fragment of them (W4). One instance serves every watcher that
- * sees the same events, so its encoded form is made once. Safe to share between threads.
+ * The matching events of one revision, or a fragment of them (W4). All watchers that get the same events share one
+ * instance, so that it is encoded once. Thread-safe.
  */
 public final class WatchEvents implements WatchMessage {
     private final long revision;
@@ -42,7 +42,10 @@ public final class WatchEvents implements WatchMessage {
         return last;
     }
 
-    /** Revision, last mark, count, then each event as {@link KvCodec} writes it; made at most once in most cases. */
+    /**
+     * Returns the revision, the {@code last} flag, the count, and each event as {@link KvCodec} writes it. The result
+     * is cached, but concurrent calls may each compute it.
+     */
     public Bytes encoded() {
         Bytes bytes = encoded;
         if (bytes == null) {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads past events for one step of the hub, in bounded pieces. Pieces and the messages made of them are shared by all
- * watchers of the step that stand at the same place, so a fleet that returns together costs one read.
+ * Reads past events for one step of the hub, in pieces of limited size. Watchers at the same revision share the pieces
+ * and their messages within the step, so a fleet that reconnects together costs one read.
  */
 final class WatchHistory {
     private static final int PIECE_CHANGES_MAX = 1024;
@@ -37,12 +37,12 @@ final class WatchHistory {
         this.upTo = upTo;
     }
 
-    /** How many changes were looked at so far. */
+    /** Returns the number of changes examined so far. */
     int examined() {
         return examined;
     }
 
-    /** What the view sees from {@code revision} on, up to some revision at or after it. */
+    /** Returns the view's events from {@code revision} on, as far as one piece reaches. */
     Backlog backlog(WatchView view, long revision) {
         // A backlog that ends before it begins stands for a large revision.
 
@@ -54,7 +54,7 @@ final class WatchHistory {
         return made;
     }
 
-    /** The event of {@code change}, as the view wants it. */
+    /** Returns the event of a change, with the previous entry if that is requested. */
     static Event event(Versions versions, KeyValue change, boolean previous) {
         if (!previous) return new Event(change, null);
         boolean created = !change.isDeleted() && change.createRevision() == change.modRevision();
@@ -154,10 +154,10 @@ final class WatchHistory {
     /** Changes of the revisions {@code from..upTo}. */
     private record Piece(long from, long upTo, List<RevisionChanges> revisions) {}
 
-    /** What one view sees of the revisions {@code from..upTo}. */
+    /** One view's events in the revisions {@code from..upTo}. */
     record Backlog(long from, long upTo, List<Part> parts) {}
 
-    /** What one view sees of one revision. */
+    /** One view's events in one revision. */
     record Part(long revision, List<Event> events, List<WatchEvents> messages) {}
 
     /** Collects whole revisions until a piece is full. */

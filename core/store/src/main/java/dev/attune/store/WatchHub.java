@@ -16,14 +16,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells watchers what changed: every matching event of every revision from their start on, in order, once, the events
- * of one revision together (W1–W5, W8, W9).
+ * Delivers changes to watchers: every matching event from their start revision on, in order and exactly once, with the
+ * events of one revision together (W1–W5, W8, W9).
  *
- * <p>Stepped by its host: after commits, and as long as {@link #advance} says that there is more to do. All methods
- * are called by one thread at a time, and only while nobody writes to the store; the host may use any thread that holds
- * its read lock. Sinks are called from within these methods and must not call back. A watcher that keeps up is served
- * from memory; one that starts in the past or whose sink was full is served from history in bounded turns, so it neither
- * holds memory nor delays others (W11).
+ * <p>The host calls {@link #advance} after commits, and again while it returns true. Only one thread at a time may call
+ * the methods, and only while the store is not being written; the host may use any thread that holds its read lock.
+ * Sinks are called from within these methods and must not call back. A watcher that keeps up is served from memory. One
+ * that starts in the past, or whose sink was full, is served from history in limited steps, so it neither retains
+ * memory nor delays others (W11).
  */
 public final class WatchHub {
     // How many changes and deliveries one step does for watchers that catch up.
@@ -82,21 +82,22 @@ public final class WatchHub {
         return watcher.id;
     }
 
-    /** Ends a watch; its sink is not called again. Unknown ids are ignored. */
+    /** Cancels a watch; its sink is not called again. Unknown ids are ignored. */
     public void cancel(long id) {
         Watcher watcher = watchers.get(id);
         if (watcher != null) end(watcher);
     }
 
-    /** Says that the sink has room again after it refused; the watch goes on with the next {@link #advance}. */
+    /** Reports that a full sink accepts messages again. The watch resumes with the next {@link #advance}. */
     public void resume(long id) {
         Watcher watcher = watchers.get(id);
         if (watcher != null && watcher.state == State.BLOCKED) catchUp(watcher);
     }
 
     /**
-     * Ends the watch with {@code FUTURE_REVISION} when it begins beyond the next revision. The host calls this once it
-     * knows that no member has a newer state, so that whoever saw revisions that are no more does not wait for ever.
+     * Cancels the watch with {@code FUTURE_REVISION} if it starts after the next revision. The host calls this once it
+     * knows that no member has a newer state, so that a client which saw revisions that no longer exist does not wait
+     * forever.
      */
     public void refuseAhead(long id) {
         Watcher watcher = watchers.get(id);
@@ -134,7 +135,9 @@ public final class WatchHub {
         }
     }
 
-    /** Delivers new revisions, then serves watchers that catch up for a bounded turn. Returns whether more waits. */
+    /**
+     * Delivers new revisions, then does a limited amount of work for lagging watchers. Returns whether work remains.
+     */
     public boolean advance() {
         dispatchNew();
         awaitingProgress.removeIf(each -> {
@@ -153,12 +156,12 @@ public final class WatchHub {
         return !catchingUp.isEmpty();
     }
 
-    /** How many watches are open. */
+    /** Returns the number of open watches. */
     public int watcherCount() {
         return watchers.size();
     }
 
-    /** How many of them still catch up or wait for room. */
+    /** Returns the number of watches that are catching up or blocked by a full sink. */
     public int behindCount() {
         int behind = 0;
         for (Watcher each : watchers.values()) if (each.state != State.SYNCED) behind++;
@@ -248,7 +251,7 @@ public final class WatchHub {
         dispatched = store.revision();
     }
 
-    /** Gives one watcher its turn; returns how many messages it was offered. */
+    /** Serves one lagging watcher, and returns the amount of work done. */
     private int serve(Watcher watcher, WatchHistory history) {
         if (watcher.ending == null && watcher.next < store.versions().compacted()) {
             long compacted = store.compactedRevision();
@@ -326,8 +329,8 @@ public final class WatchHub {
     }
 
     /**
-     * Whether the watch starts beyond what was dispatched. It gets no mark until then: whoever resumed behind such a
-     * mark would start before the revision that was asked for (W8).
+     * Returns whether the watch starts after the next revision to dispatch. Such a watch gets no progress mark, because
+     * a client that resumed from that mark would start before the requested revision (W8).
      */
     private boolean isAhead(Watcher watcher) {
         return watcher.next > dispatched + 1;

@@ -1,13 +1,13 @@
 package dev.attune.store;
 
 /**
- * Where one watcher's messages go. Called by the thread that steps the hub; must not block.
+ * Receives one watcher's messages. It is called by the thread that advances the hub, and must not block.
  *
- * <p>A sink holds a bounded number of bytes: once it is full it refuses, and the watcher continues from history when
- * the host says there is room again (W11). Nothing is ever dropped.
+ * <p>A sink buffers a limited number of bytes. When it is full, it refuses messages, and the watcher continues from
+ * history after the host calls {@link WatchHub#resume} (W11). No message is ever dropped.
  */
 @FunctionalInterface
 public interface WatchSink {
-    /** Takes the message, or returns false without taking it when there is no room. */
+    /** Accepts the message, or returns false if the sink is full. */
     boolean offer(WatchMessage message);
 }

@@ -3,9 +3,9 @@ package dev.attune.store;
 import dev.attune.model.kv.KeyRange;
 
 /**
- * What a watcher wants to see.
+ * The range, filters and options of a watch.
  *
- * @param startRevision first revision of interest; 0 for everything after the present one; may lie in the future (W8)
+ * @param startRevision the first revision to deliver; 0 for everything after the current one; may be in the future (W8)
  * @param previous whether events carry the key as it was before
  * @param puts whether puts are delivered
  * @param deletes whether deletes are delivered
@@ -25,7 +25,7 @@ public record WatchSpec(
         return new WatchSpec(range, startRevision, false, true, true, true, 0);
     }
 
-    /** The same of another range. */
+    /** Returns a copy with another range. */
     public WatchSpec within(KeyRange part) {
         return new WatchSpec(part, startRevision, previous, puts, deletes, progress, fragmentBytesMax);
     }

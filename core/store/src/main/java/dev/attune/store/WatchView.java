@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What some watchers see alike: a range, filters and form. Its messages are made once for all of them. */
+/** A group of watchers with the same range, filters and options. Its messages are built once for all of them. */
 final class WatchView {
     private final Key key;
-    // In no order; a watcher knows its place.
+    // Unordered. Each watcher stores its own index.
     private final List<Watcher> synced = new ArrayList<>(1);
     private int watchers;
     // The events of the revision being dispatched.
@@ -28,7 +28,7 @@ final class WatchView {
         return synced;
     }
 
-    /** Counts a watcher in (1) or out (-1) and returns how many there are. */
+    /** Adds {@code delta} to the number of watchers, and returns the new number. */
     int count(int delta) {
         watchers += delta;
         return watchers;
@@ -91,7 +91,7 @@ final class WatchView {
         return kv == null ? 0 : (long) kv.key().size() + kv.value().size();
     }
 
-    /** What makes two watchers see alike. */
+    /** The settings that the watchers of a view share. */
     record Key(KeyRange range, boolean previous, boolean puts, boolean deletes, int fragmentBytesMax) {
         static Key of(WatchSpec spec) {
             return new Key(spec.range(), spec.previous(), spec.puts(), spec.deletes(), spec.fragmentBytesMax());

@@ -2,15 +2,15 @@ package dev.attune.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** One open watch and how far it was served. */
+/** One open watch and its delivery position. */
 final class Watcher {
-    /** Where a watcher stands. */
+    /** The delivery state of a watcher. */
     enum State {
         /** Has seen everything dispatched; gets new revisions as they come. */
         SYNCED,
-        /** Is served from history, in turns. */
+        /** Is served from history, in limited steps. */
         CATCHING_UP,
-        /** Its sink is full; waits for the host to say that there is room. */
+        /** Its sink is full, and it waits for the host to resume it. */
         BLOCKED,
         ENDED
     }
@@ -20,7 +20,7 @@ final class Watcher {
     final WatchSink sink;
     final boolean progress;
     State state = State.CATCHING_UP;
-    // The first revision not yet delivered as a whole. While synced it only matters when it lies ahead (W8).
+    // The first revision that is not completely delivered. While synced, it matters only if it is in the future (W8).
     long next;
     // How many events of the revision next were delivered already, in fragments.
     int skip;
@@ -31,7 +31,7 @@ final class Watcher {
     boolean progressWanted;
     // Whether anything was delivered since the last round of progress marks.
     boolean active;
-    // Why it ends, until the sink has taken that.
+    // The cancellation message, until the sink has accepted it.
     WatchMessage.@Nullable Cancelled ending;
 
     Watcher(long id, WatchView view, WatchSink sink, boolean progress, long next) {
@@ -42,7 +42,7 @@ final class Watcher {
         this.next = next;
     }
 
-    /** Offers the messages of one revision; on refusal remembers where to go on and returns false. */
+    /** Offers the messages of one revision. If the sink refuses one, records where to resume and returns false. */
     boolean offer(long revision, Iterable<WatchEvents> messages) {
         for (WatchEvents message : messages) {
             if (!sink.offer(message)) {

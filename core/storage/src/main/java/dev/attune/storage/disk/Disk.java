@@ -5,27 +5,29 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Directories and whole files. A change of names is durable only after {@link #syncDirectory}. */
+/**
+ * Operations on directories and whole files. Creating, renaming or deleting a file is durable only after
+ * {@link #syncDirectory}.
+ */
 public interface Disk {
     /**
-     * Creates the directory when it is missing and holds it for this process until the result is closed; fails when
-     * anyone else holds it.
+     * Creates the directory if it is missing, and locks it until the result is closed. Fails if it is already locked.
      */
     Closeable lock(Path directory) throws IOException;
 
     /** The names of the files in {@code directory}, in no particular order. */
     List<String> list(Path directory) throws IOException;
 
-    /** A new empty file; fails when it exists. */
+    /** Creates an empty file. Fails if it exists. */
     DiskFile create(Path file) throws IOException;
 
-    /** An existing file. */
+    /** Opens an existing file. */
     DiskFile open(Path file) throws IOException;
 
-    /** Gives a file another name at once, replacing what had that name. */
+    /** Renames a file atomically, replacing an existing target. */
     void rename(Path from, Path to) throws IOException;
 
-    /** Removes a file; one that is not there is no failure. */
+    /** Deletes a file if it exists. */
     void delete(Path file) throws IOException;
 
     /** Makes the names in {@code directory} durable. */

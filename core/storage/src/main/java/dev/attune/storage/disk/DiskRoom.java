@@ -8,13 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * How much room a file system still has, in steps, so that a disk fills up in order: first nothing new is taken, then
- * nothing that could come later; what is left over is for votes and for what was promised already.
+ * Tracks the free space of a file system, with thresholds that let a node degrade in order as the disk fills. First new
+ * data is refused, then any write that can be deferred. The rest is reserved for votes and for writes that were already
+ * promised.
  *
- * <p>Callable from any thread.
+ * <p>Thread-safe.
  */
 public final class DiskRoom {
-    /** Under this much a start or a write of the state may not get to its end. */
+    /** With less free space, a startup or a write of the state may fail to complete. */
     private static final long LEAST_BYTES = 4L << 20;
 
     private static final long RESERVE_BYTES_MIN = 64L << 20;
@@ -29,7 +30,7 @@ public final class DiskRoom {
 
     private record Measured(long nanos, long bytes) {}
 
-    /** Room as {@code usable} gives it, which is asked at most once in {@code freshMillis}. */
+    /** Creates a tracker that calls {@code usable} about once every {@code freshMillis} at most. */
     public DiskRoom(Path directory, LongSupplier usable, long reserveBytes, long freshMillis) {
         this.directory = directory;
         this.usable = usable;
@@ -39,38 +40,41 @@ public final class DiskRoom {
     }
 
     /**
-     * The room of the file system on which {@code directory}, which exists, lies. A sixteenth of it is the reserve, at
-     * most 256 MiB and at least 64 MiB, but never more than a quarter.
+     * Returns a tracker for the file system of an existing directory. The reserve is a sixteenth of its size, at most
+     * 256 MiB and at least 64 MiB, but never more than a quarter.
      */
     public static DiskRoom at(Path directory) {
         long total = directory.toFile().getTotalSpace();
-        // A file system that does not tell its size does not tell what is left either.
+        // A file system that does not report its size does not report its free space either.
         if (total == 0) return endless();
         long reserve = Math.min(RESERVE_BYTES_MAX, Math.max(total / 16, Math.min(RESERVE_BYTES_MIN, total / 4)));
         return new DiskRoom(directory, () -> directory.toFile().getUsableSpace(), reserve, FRESH_MILLIS);
     }
 
-    /** Room that never ends, for disks that are none. */
+    /** Returns a tracker with unlimited space, for simulated disks. */
     public static DiskRoom endless() {
         return new DiskRoom(Path.of(""), () -> Long.MAX_VALUE, 0, Long.MAX_VALUE);
     }
 
-    /** Whether the reserve was begun: take nothing new that would stay. */
+    /** Returns whether the reserve is in use. New data must then be refused. */
     public boolean low() {
         return bytes() < reserveBytes;
     }
 
-    /** Whether half of the reserve is gone: take nothing that may come later, be it from peers or a snapshot. */
+    /**
+     * Returns whether half of the reserve is used. Writes that can be deferred, such as entries from peers and
+     * snapshots, must then be refused.
+     */
     public boolean scarce() {
         return bytes() < reserveBytes / 2;
     }
 
-    /** Whether {@code bytes} more fit, and a little beside them. */
+    /** Returns whether {@code bytes} more fit, with a small margin. */
     public boolean has(long bytes) {
         return bytes() - LEAST_BYTES >= bytes;
     }
 
-    /** Passes on what is written to {@code out} for as long as room is not scarce, then fails. */
+    /** Returns a stream that writes to {@code out}, and fails once space is {@link #scarce}. */
     public OutputStream sparing(OutputStream out) {
         return new FilterOutputStream(out) {
             @Override
@@ -86,13 +90,13 @@ public final class DiskRoom {
 
             @Override
             public void close() throws IOException {
-                // The stream below is its maker's.
+                // The caller owns the underlying stream.
                 flush();
             }
         };
     }
 
-    /** What is the matter and what to do, for people. */
+    /** Returns an error message that describes the shortage and its remedy. */
     public String message() {
         return "the disk of " + directory.toAbsolutePath() + " is almost full: " + (bytes() >> 20)
                 + " MB are left, and the last " + (reserveBytes >> 20)
@@ -108,7 +112,7 @@ public final class DiskRoom {
         return measured.bytes();
     }
 
-    /** There is not enough room to write what could be written later. */
+    /** Thrown when a write that can be deferred is refused for lack of disk space. */
     public static final class NoRoomException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -23,8 +23,8 @@ public final class FileDisk implements Disk {
     private static final String LOCK_FILE = "LOCK";
 
     /**
-     * The directories this process holds. The operating system gives up a process's lock as soon as the process closes
-     * the file anywhere, so a directory that is held must not even be tried.
+     * The directories that this process has locked. The operating system releases a process's lock when the process
+     * closes any descriptor of the file, so a second attempt must not even open it.
      */
     private static final Set<Object> HELD = ConcurrentHashMap.newKeySet();
 
@@ -54,11 +54,11 @@ public final class FileDisk implements Disk {
         return new IOException(directory + " is in use by another process or another instance in this one");
     }
 
-    /** A directory held until it is closed. */
+    /** A directory lock, which closing releases. */
     private record Held(Object directory, FileChannel channel) implements Closeable {
         @Override
         public void close() throws IOException {
-            // Once closed it may be another's already.
+            // After the first close, another owner may hold the lock.
             if (!channel.isOpen()) return;
             try {
                 channel.close();
@@ -103,8 +103,8 @@ public final class FileDisk implements Disk {
     }
 
     /**
-     * Reads go through a channel of their own: a channel is closed for everyone when one of its users is interrupted,
-     * and a reader must not be able to end the writer that way.
+     * Reads use a separate channel. An interrupt closes a channel for all its users, and an interrupted reader must not
+     * break the writer.
      */
     private static final class ChannelFile implements DiskFile {
         private final FileChannel writer;

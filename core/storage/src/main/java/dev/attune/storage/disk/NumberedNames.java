@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Numbers in the names of files: in the digits 0 to 9, whatever the language of the host. */
+/** Keeps the numbers in file names in ASCII digits, whatever the host's locale. */
 public final class NumberedNames {
     private NumberedNames() {}
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface DurableLog extends AutoCloseable {
     /**
-     * Adds records in order. Each index must lie in {@code firstIndex..lastIndex+1}; one that is already there is
-     * replaced, later ones stay.
+     * Appends records in order. Each index must be in {@code firstIndex..lastIndex+1}. An existing entry is replaced,
+     * and later entries are retained.
      */
     void append(List<LogRecord> records) throws IOException;
 
@@ -31,21 +31,21 @@ public interface DurableLog extends AutoCloseable {
     @Nullable LogRecord read(long index) throws IOException;
 
     /**
-     * Moves the bounds: entries below {@code firstIndex} or above {@code lastIndex} are forgotten. With
-     * {@code firstIndex == lastIndex + 1} the log is empty and goes on at {@code firstIndex}, which may lie beyond the
-     * present end (after a snapshot was installed).
+     * Moves the bounds, and discards the entries below {@code firstIndex} and above {@code lastIndex}. With
+     * {@code firstIndex == lastIndex + 1}, the log is empty and continues at {@code firstIndex}, which may be beyond
+     * the current end (after a snapshot was installed).
      */
     void truncate(long firstIndex, long lastIndex) throws IOException;
 
     /** The present bounds; {@code last == first - 1} when empty. A new log has first 1. */
     Bounds bounds();
 
-    /** The indexes of all entries of special kinds, in order, without a look at the others. */
+    /** Returns the indexes of all entries of special kinds, in order, without scanning the log. */
     List<Long> special();
 
     /**
-     * Whether the disk is so full that no new entries should be taken. Registers still find room: what is reserved for
-     * the log is theirs from then on. Becomes false by itself once there is room.
+     * Returns whether the disk is too full for new entries. Registers can still be written, in the space that was
+     * reserved for the log. The result becomes false automatically when space is freed.
      */
     boolean lowOnSpace();
 

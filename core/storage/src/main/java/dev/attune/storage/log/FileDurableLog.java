@@ -12,17 +12,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable log in a directory of its own.
+ * The durable log, stored as segment files in its own directory.
  *
- * <p>Idea: everything is a record at the end of the newest segment, also truncations and registers; nothing is ever
- * written over. Each segment begins with a checkpoint of bounds and registers, so older segments are simply deleted
- * once none of their entries is needed; that happens in {@link #sync} after the truncation itself is durable.
+ * <p>Every write, including a truncation or a register, is a record appended to the newest segment; nothing is
+ * overwritten. Each segment begins with a checkpoint of the bounds and registers, so an older segment can be deleted
+ * once none of its entries is needed. {@link #sync} does that after the truncation itself is durable.
  *
- * <p>Writing methods gather records in a buffer; {@link #sync} is one write and one fdatasync. Each sync is followed by
- * a mark, which lets opening tell damage from a torn tail (see {@link LogRecovery}).
+ * <p>Writing methods buffer their records; {@link #sync} is one write and one fdatasync. Each sync is followed by a
+ * mark, which lets recovery distinguish corruption from a torn tail (see {@link LogRecovery}).
  *
- * <p>Concurrency: one writer at a time. {@link #state} guards what readers share with it; it is never held during a
- * write or sync. A thread interrupted while it writes closes the file underneath, which is fatal like any failure.
+ * <p>Concurrency: one writer at a time. {@link #state} guards the data that readers share with it, and is never held
+ * during a write or sync. Interrupting a writing thread closes the file, which is fatal like any other failure.
  */
 public final class FileDurableLog implements DurableLog {
     private final Disk disk;
@@ -41,10 +41,10 @@ public final class FileDurableLog implements DurableLog {
     private volatile @Nullable Throwable failure;
     private volatile boolean closed;
 
-    // Bounds with all written so far, those of records of an unfinished append too; the writer's own.
+    // The bounds including every written record, even those of an unfinished append. Only the writer accesses them.
     private Bounds written;
 
-    /** Where the log lies, held against other processes. */
+    /** The log's directory, locked against other processes. */
     private record Home(Disk disk, Path directory, DiskRoom room, Closeable lock) {}
 
     private FileDurableLog(
@@ -69,11 +69,11 @@ public final class FileDurableLog implements DurableLog {
     }
 
     /**
-     * Opens the log in {@code directory}, or makes a new one. What a crash tore off behind the last sync is cut; all
-     * that is left is synced.
+     * Opens the log in {@code directory}, or creates one. A torn tail after the last fsync is truncated, and the rest
+     * is fsynced.
      *
-     * @throws DamagedLogException when anything that was synced is not as it was written
-     * @throws IOException when another process has it open, or the disk fails
+     * @throws DamagedLogException if fsynced data is corrupt or missing
+     * @throws IOException if another process has the log open, or the disk fails
      */
     public static FileDurableLog open(Path directory, LogOptions options) throws IOException {
         Files.createDirectories(directory);
@@ -104,7 +104,7 @@ public final class FileDurableLog implements DurableLog {
             disk.syncDirectory(directory);
             said = SyncedEnd.open(disk, directory);
             SegmentWriter writer = new SegmentWriter(disk, directory, options, reserve, said, tail);
-            // What the last process wrote may still wait in the operating system; from here on it is relied upon.
+            // The previous process's writes may still be in the page cache, and must be durable before they are used.
             writer.settle();
             FileDurableLog log =
                     new FileDurableLog(new Home(disk, directory, room, lock), options, state, reserve, said, writer);
@@ -287,7 +287,7 @@ public final class FileDurableLog implements DurableLog {
             try {
                 return readAhead.entry(segment, Segment.offsetOf(position), index);
             } catch (IOException e) {
-                // The segment may have been deleted meanwhile, or the entry moved; look again.
+                // The segment may have been deleted or the entry replaced concurrently. If so, retry.
                 synchronized (state) {
                     if (state.positions.contains(index) && state.positions.get(index) == position) throw e;
                 }
@@ -309,7 +309,7 @@ public final class FileDurableLog implements DurableLog {
         }
     }
 
-    /** Syncs what is left, unless the log has failed, and lets others open it. */
+    /** Fsyncs pending writes, unless the log has failed, and releases the directory lock. */
     @Override
     public void close() throws IOException {
         if (closed) return;

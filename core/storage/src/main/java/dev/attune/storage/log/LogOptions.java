@@ -4,14 +4,14 @@ import dev.attune.consensus.BufferSizes;
 import java.util.function.LongConsumer;
 
 /**
- * Sizes of a {@link FileDurableLog}.
+ * The sizes of a {@link FileDurableLog}.
  *
- * @param segmentBytes size of a preallocated segment, 4 KiB..1 GiB; a record that needs more gets a segment of its own
- * @param reserveSegments how many empty segments are kept ready ahead of the log, so that a full disk is noticed
- *     before the log needs space; with 0 each segment is made when it is needed
- * @param bufferBytes how much is gathered before it is handed to the operating system without a sync
- * @param cacheBytes bound of the newest records kept in memory for reading
- * @param payloadBytesMax largest payload of a record or value of a register
+ * @param segmentBytes the size of a preallocated segment, 4 KiB..1 GiB; a larger record gets a segment of its own
+ * @param reserveSegments the number of empty segments to preallocate, so that a full disk is detected before the log
+ *     needs space; with 0, each segment is created on demand
+ * @param bufferBytes the size of the write buffer; a full buffer is written without an fsync
+ * @param cacheBytes the size limit of the cache of the newest records
+ * @param payloadBytesMax the maximum size of a record's payload or a register's value
  * @param onSync receives the nanoseconds that each fsync took, on the writing thread
  */
 public record LogOptions(
@@ -29,7 +29,7 @@ public record LogOptions(
         check("payloadBytesMax", payloadBytesMax, 1, 1 << 29);
     }
 
-    /** Where nobody measures syncs. */
+    /** Creates options without an fsync listener. */
     public LogOptions(int segmentBytes, int reserveSegments, int bufferBytes, long cacheBytes, int payloadBytesMax) {
         this(segmentBytes, reserveSegments, bufferBytes, cacheBytes, payloadBytesMax, nanos -> {});
     }

@@ -3,11 +3,11 @@ package dev.attune.storage.log;
 /**
  * One entry of the durable log.
  *
- * @param index position; a record at an index that is already there replaces it
- * @param term Raft term or Paxos ballot it was accepted in
- * @param kind the engine's own mark, 0..127; entries of kinds from {@link #SPECIAL_KIND} on are few, and the log lists
- *     them ({@link DurableLog#special})
- * @param payload opaque; never written to after it was handed in
+ * @param index the position; a record replaces an existing one at the same index
+ * @param term the Raft term or Paxos ballot in which it was accepted
+ * @param kind a type that the engine defines, 0..127. Kinds from {@link #SPECIAL_KIND} on must be rare, because the log
+ *     lists their entries ({@link DurableLog#special})
+ * @param payload opaque; must not be modified afterwards
  */
 public record LogRecord(long index, long term, int kind, byte[] payload) {
     /** The first kind that the log lists. */

@@ -12,19 +12,19 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a log's files when it is opened and tells a torn tail, which is cut, from damage, which is refused.
+ * Reads a log's files when it is opened. It truncates a torn tail, and refuses a corrupt log.
  *
- * <p>The rule. A segment's header and checkpoint, and all of every segment but the newest, were synced before the
- * newest segment got its name. In the newest, everything before an intact mark was synced when that mark was written.
- * So only what lies behind the last intact mark of the newest segment can be torn: records are taken up to the first
- * that is not intact and in chain, the rest is set to zeros. Anything wrong before that point is damage. Marks are
- * looked for over the whole file, not only where the records lead.
+ * <p>All older segments, and the header and checkpoint of the newest, were fsynced before the newest segment got its
+ * name. In the newest segment, everything before an intact mark was fsynced when that mark was written. So only the
+ * data after its last intact mark can be torn: records are accepted up to the first that fails its checksum or breaks
+ * the chain, and the rest is zeroed. Any error before that point is corruption. Marks are searched for in the rest of
+ * the file, not only along the chain of records.
  *
- * <p>That the newest segment and its last blocks are there is known from {@link SyncedEnd}; that each needed segment
- * before is there, from the checkpoints.
+ * <p>{@link SyncedEnd} reveals the loss of the newest segment or of its last blocks. The checkpoints reveal the loss of
+ * an older segment that is still needed.
  *
- * <p>What remains: a power cut before the mark behind the last synced group reached the disk, and rot within that
- * group. That cannot be distinguished from a torn write, and the group is cut.
+ * <p>One case is not detected: a power loss before the mark after the last fsynced group reached the disk, combined
+ * with bit rot in that group. It looks like a torn write, and the group is truncated.
  */
 final class LogRecovery {
     private final Disk disk;
@@ -33,7 +33,7 @@ final class LogRecovery {
     private final LogState state = new LogState();
     private final List<Path> leftOvers = new ArrayList<>();
 
-    // Holds one segment after the other.
+    // Reused for each segment.
     private ByteBuffer content = ByteBuffer.allocate(0);
     private int chain;
     private boolean marked;
@@ -48,7 +48,10 @@ final class LogRecovery {
         return state;
     }
 
-    /** Opens the segments into {@link #state()}; null when there are none. Open files are the caller's in any case. */
+    /**
+     * Loads the segments into {@link #state()}, and returns null if there are none. The caller must close the opened
+     * files, even after a failure.
+     */
     SegmentWriter.@Nullable Tail run() throws IOException {
         NumberedNames.mend(disk, directory, SegmentHeader.PREFIX);
         List<Long> numbers = new ArrayList<>();
@@ -61,7 +64,7 @@ final class LogRecovery {
         requireNewest(numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1));
         int oldest = Math.max(0, numbers.size() - 1);
         while (oldest > 0 && numbers.get(oldest - 1) == numbers.get(oldest) - 1) oldest--;
-        // Segments are deleted oldest first; those before a gap are ones whose deletion was half lost.
+        // Segments are deleted oldest first, so those before a gap remain from deletions that a crash partly undid.
         for (int i = 0; i < oldest; i++) leftOvers.add(path(numbers.get(i)));
 
         List<SegmentHeader> headers = new ArrayList<>();

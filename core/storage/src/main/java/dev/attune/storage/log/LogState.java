@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the records written so far add up to: which entries there are and where, the registers, and how many entries
- * each segment holds. The same code runs while a log is opened and while it is written. Not thread-safe.
+ * The state that results from the records written so far: the entries and their positions, the registers, and the
+ * number of entries in each segment. Recovery and normal writes use the same code. Not thread-safe.
  */
 final class LogState {
     static final int REGISTERS = 16;
@@ -67,7 +67,7 @@ final class LogState {
         return first >= 1 && (last == first - 1 || last >= first && first >= bounds.first() && last <= bounds.last());
     }
 
-    /** The oldest segments of which nothing is needed any more; never the newest. */
+    /** Removes and returns the oldest segments that have no live entries, but never the newest segment. */
     List<Segment> takeDead() {
         int dead = 0;
         while (dead < segments.size() - 1 && segments.get(dead).live == 0) dead++;
@@ -77,7 +77,7 @@ final class LogState {
         return taken;
     }
 
-    /** The bytes of a checkpoint's body. */
+    /** Returns the size of a checkpoint's body, in bytes. */
     int checkpointBytes() {
         int bytes = 16;
         for (byte[] value : registers.values()) bytes += 5 + value.length;

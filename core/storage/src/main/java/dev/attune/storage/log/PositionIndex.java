@@ -1,7 +1,7 @@
 package dev.attune.storage.log;
 
 /**
- * Where each entry lies: eight bytes an entry, in one ring. Not thread-safe.
+ * The file position of each entry, in a ring buffer with eight bytes per entry. Not thread-safe.
  *
  * <p>A position of 0 means that the entry's record was not seen yet, which happens only while a log is opened.
  */

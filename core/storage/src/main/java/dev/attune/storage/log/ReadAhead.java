@@ -5,19 +5,19 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads entries from their segments. Whoever goes through the log, after a start or for a member that lags, gets many by one
- * call of the system. Records are never written over, so what was read ahead is either right or fails its check. Safe for all
- * threads.
+ * Reads entries from their segments. A sequential reader, such as the replay at startup or for a lagging member, gets
+ * many entries per system call. Records are never overwritten, so prefetched data is either correct or fails its
+ * checksum. Thread-safe.
  */
 final class ReadAhead {
     private static final int WINDOW_BYTES = 64 << 10;
 
-    // Both are hints: threads that overwrite each other's only read more often.
+    // Both are only hints: a race between threads just causes extra reads.
     private volatile long expectedIndex;
     private volatile @Nullable Window window;
 
     private record Window(Segment segment, long offset, ByteBuffer bytes) {
-        /** Null when it does not hold that entry whole. */
+        /** Returns the entry, or null if the window does not contain all of it. */
         @Nullable LogRecord entry(Segment in, long at, long index) {
             if (in != segment || at < offset || at - offset >= bytes.limit()) return null;
             return segment.entryIn(bytes.duplicate(), (int) (at - offset), index);

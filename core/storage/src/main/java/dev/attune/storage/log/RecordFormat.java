@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * How a record lies in a segment. All numbers are big-endian; a record begins at a multiple of 8 and is padded to one.
+ * The layout of a record in a segment. All numbers are big-endian; records are aligned and padded to 8 bytes.
  *
  * <pre>
  *  0  int   check: CRC32C of bytes 4 to the body's end, exclusive-or with the segment's salt
@@ -35,7 +35,7 @@ final class RecordFormat {
 
     private RecordFormat() {}
 
-    /** How much of the segment a record with this body takes. */
+    /** Returns the padded size of a record with this body size. */
     static long sizeOf(long bodyBytes) {
         return (HEADER_BYTES + bodyBytes + 7) & ~7L;
     }
@@ -44,7 +44,7 @@ final class RecordFormat {
         target.putInt(0).putInt(chain).putInt(bodyBytes).put(type).put(kind).putShort((short) 0);
     }
 
-    /** Pads the record that began at {@code start} and fills in its check, which is returned. */
+    /** Pads the record that begins at {@code start}, fills in its checksum, and returns the checksum. */
     static int seal(ByteBuffer target, int start, int salt, CRC32C crc) {
         int end = target.position();
         int check = checkOf(target, start, end - start - HEADER_BYTES, salt, crc);
@@ -62,7 +62,7 @@ final class RecordFormat {
         return checkOf(source, start, body, salt, crc) == source.getInt(start);
     }
 
-    /** Whether an intact mark begins at {@code start}, which lies at {@code offset} of the segment. */
+    /** Returns whether an intact mark begins at {@code start}, which corresponds to {@code offset} in the segment. */
     static boolean intactMark(ByteBuffer source, int start, long offset, int salt, CRC32C crc) {
         return source.limit() - start >= MARK_BYTES
                 && source.get(start + 12) == MARK

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** One file of the log. Its records lie one after another and are never written again. */
+/** One file of the log. Its records are contiguous and are never overwritten. */
 final class Segment {
     private static final int FIRST_READ_BYTES = 4096;
 
@@ -17,7 +17,7 @@ final class Segment {
     final long fileBytes;
     final int salt;
 
-    /** How many entries of the log lie here; guarded by the log's state lock. */
+    /** The number of live entries in this segment. Guarded by the log's state lock. */
     long live;
 
     Segment(SegmentHeader header, Path path, DiskFile file) {
@@ -28,7 +28,7 @@ final class Segment {
         this.file = file;
     }
 
-    /** Packs a place in the log into one number; later places are larger. */
+    /** Packs a segment number and an offset into one number, which increases along the log. */
     static long position(long number, long offset) {
         return number << 32 | offset;
     }
@@ -41,7 +41,7 @@ final class Segment {
         return position & 0xffff_ffffL;
     }
 
-    /** The entry that was written at {@code offset}; checked before it is handed out. */
+    /** Reads and verifies the entry at {@code offset}. */
     LogRecord readEntry(long offset, long index) throws IOException {
         ByteBuffer buffer = read(offset, FIRST_READ_BYTES);
         if (buffer.limit() >= RecordFormat.HEADER_BYTES) {
@@ -54,7 +54,7 @@ final class Segment {
         return entry;
     }
 
-    /** The entry whose record begins at {@code start}; null unless that is intact, and of this index. */
+    /** Returns the entry whose record begins at {@code start}, or null if that is corrupt or has another index. */
     @Nullable LogRecord entryIn(ByteBuffer buffer, int start, long index) {
         if (!RecordFormat.intact(buffer, start, salt, new CRC32C())
                 || buffer.get(start + 12) != RecordFormat.ENTRY
@@ -65,7 +65,7 @@ final class Segment {
         return new LogRecord(buffer.getLong(body), buffer.getLong(body + 8), buffer.get(start + 13), payload);
     }
 
-    /** Fewer bytes where the file ends. */
+    /** Reads {@code bytes} bytes, or fewer at the end of the file. */
     ByteBuffer read(long offset, int bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(bytes, fileBytes - offset));
         file.read(buffer, offset);

@@ -6,14 +6,14 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first 64 bytes of a segment. It is synced, with the checkpoint that follows it, before the file gets its name;
- * the segment before is synced even earlier. So a segment without a good header is damage, never a torn write.
+ * The first 64 bytes of a segment. The header and the following checkpoint are fsynced before the file gets its name,
+ * and the previous segment even earlier. So an invalid header is always corruption, never a torn write.
  *
  * @param number 1, 2, 3 …, also in the file's name
  * @param fileBytes the file's length
  * @param salt see {@link RecordFormat}
- * @param chain check of the last record of the segment before, 0 for the first
- * @param previousEnd where the records of the segment before end
+ * @param chain the checksum of the previous segment's last record; 0 for the first segment
+ * @param previousEnd the offset at which the previous segment's records end
  */
 record SegmentHeader(long number, long fileBytes, int salt, int chain, long previousEnd) {
     static final int BYTES = 64;

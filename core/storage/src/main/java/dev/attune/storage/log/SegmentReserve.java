@@ -11,8 +11,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Empty, zero-filled segment files made ahead of the log by a thread of its own, so that neither the time nor a lack of
- * space for them hits a write. Their blocks are written and synced, so a later sync need not touch the file's metadata.
+ * Preallocates zero-filled segment files on a background thread, so that a write neither waits for an allocation nor
+ * runs out of space in one. Their blocks are written and fsynced, so a later fsync need not update file metadata.
  */
 final class SegmentReserve implements Closeable {
     static final String SUFFIX = ".reserve";
@@ -46,7 +46,7 @@ final class SegmentReserve implements Closeable {
         if (filler != null) filler.start();
     }
 
-    /** Whether the newest attempt to make a segment ahead failed. */
+    /** Returns whether the latest preallocation failed. */
     boolean lowOnSpace() {
         return lowOnSpace;
     }
@@ -97,7 +97,7 @@ final class SegmentReserve implements Closeable {
                     ready.add(file);
                 }
             } catch (IOException e) {
-                // Most likely no space. The log goes on with what is ready; this clears by itself.
+                // Most likely the disk is full. The log uses the segments that are ready, and this thread retries.
                 lowOnSpace = true;
                 synchronized (this) {
                     if (!closed) waitFor(RETRY_MILLIS);
@@ -106,7 +106,7 @@ final class SegmentReserve implements Closeable {
         }
     }
 
-    @SuppressWarnings("WaitNotInLoop") // Callers look again at what they wait for.
+    @SuppressWarnings("WaitNotInLoop") // Callers check their condition again.
     private synchronized void waitFor(long millis) {
         try {
             wait(millis);

@@ -9,8 +9,8 @@ import java.security.SecureRandom;
 import java.util.zip.CRC32C;
 
 /**
- * Appends records to the newest segment and goes on to the next one. Owned by the log's writer; {@link #writtenEnd()}
- * is for it alone, too.
+ * Appends records to the newest segment, and rolls over to the next. Only the log's writer thread may use it, including
+ * {@link #writtenEnd()}.
  */
 final class SegmentWriter {
     private final Disk disk;
@@ -47,7 +47,7 @@ final class SegmentWriter {
         this.marked = tail.marked();
     }
 
-    /** Where writing goes on: the newest segment, the check of its last record, where that one ends. */
+    /** The append position: the newest segment, and the checksum and end offset of its last record. */
     record Tail(Segment segment, int chain, long end, boolean marked) {}
 
     /** Whether a record with this body still has room in the segment. */
@@ -55,7 +55,9 @@ final class SegmentWriter {
         return end() + RecordFormat.MARK_BYTES + RecordFormat.sizeOf(bodyBytes) <= segment.fileBytes;
     }
 
-    /** Begins a record that {@link #fits}; returns its position. The caller writes the body into what {@link #body()} is. */
+    /**
+     * Begins a record that {@link #fits}, and returns its position. The caller writes the body into {@link #body()}.
+     */
     long begin(byte type, int kind, int bodyBytes) throws IOException {
         if (buffer.remaining() < RecordFormat.sizeOf(bodyBytes)) {
             flush();
@@ -88,8 +90,8 @@ final class SegmentWriter {
     }
 
     /**
-     * Returns once all is durable. That this is so is then written, here and elsewhere, without a sync of its own: it
-     * outlives this process, and reaches the disk with the next group or when the operating system finds the time.
+     * Makes all records durable. It then records this in a mark and in {@link SyncedEnd}, without another fsync. Those
+     * writes survive a process crash, and reach the disk with a later fsync or the operating system's writeback.
      */
     void sync() throws IOException {
         flush();
@@ -100,7 +102,10 @@ final class SegmentWriter {
         said.say(segment.number, syncedEnd);
     }
 
-    /** As {@link #sync}, what says so included: after this no loss of synced records can pass for a torn write. */
+    /**
+     * Like {@link #sync}, but also fsyncs the mark and {@link SyncedEnd}. After this, a loss of fsynced records cannot
+     * be mistaken for a torn write.
+     */
     void settle() throws IOException {
         sync();
         said.force();
@@ -109,7 +114,7 @@ final class SegmentWriter {
         syncedEnd = bufferOffset;
     }
 
-    /** Writes that all before is synced, unless that stands there already. */
+    /** Writes a mark, which states that all earlier records are fsynced, unless the last record already states that. */
     private void mark() throws IOException {
         if (marked || end() + RecordFormat.MARK_BYTES > segment.fileBytes) return;
         marked = true;

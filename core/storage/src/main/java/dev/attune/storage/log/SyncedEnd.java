@@ -10,12 +10,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which segment is the newest and how much of it is synced, in a file of its own: without it a log whose newest segment
- * or last blocks are gone would look like a shorter log that is whole.
+ * Records the newest segment and its fsynced length in a separate file. Without it, a log that has lost its newest
+ * segment or last blocks would look like an intact, shorter log.
  *
- * <p>It says less than there is, never more: a new segment is durable before its number is written, and an end is
- * written after the sync. A number is synced before anything in the segment is relied upon; an end is not synced on its
- * own. Two places are written in turn, so that a torn write leaves what was said before.
+ * <p>The file may lag behind the log, but is never ahead: a new segment is durable before its number is written, and an
+ * end offset is written after the fsync. A number is fsynced before anything in its segment is relied on; an end offset
+ * gets no fsync of its own. Two slots are written alternately, so that a torn write leaves the previous value.
  */
 final class SyncedEnd implements Closeable {
     static final String NAME = "synced-end";
@@ -34,14 +34,14 @@ final class SyncedEnd implements Closeable {
         this.next = next;
     }
 
-    /** What the file says; {@code number} is 0 when it says nothing. */
+    /** The stored position. {@code number} is 0 if there is none. */
     record Said(long number, long end) {
         private boolean atLeast(Said other) {
             return number > other.number || number == other.number && end >= other.end;
         }
     }
 
-    /** Opens the file, or makes it durably; the log's segments must be durable by then. */
+    /** Opens the file, or creates it durably. The log's segments must already be durable. */
     static SyncedEnd open(Disk disk, Path directory) throws IOException {
         Path path = directory.resolve(NAME);
         boolean there = disk.list(directory).contains(NAME);
@@ -55,7 +55,7 @@ final class SyncedEnd implements Closeable {
         }
     }
 
-    /** What is said in {@code directory}; null when there is no such file. */
+    /** Reads the position stored in {@code directory}; null if the file does not exist. */
     static @Nullable Said in(Disk disk, Path directory) throws IOException {
         if (!disk.list(directory).contains(NAME)) return null;
         try (DiskFile file = disk.open(directory.resolve(NAME))) {
@@ -65,7 +65,7 @@ final class SyncedEnd implements Closeable {
         }
     }
 
-    /** Says that the segment is synced up to {@code end}. */
+    /** Records that the segment is fsynced up to {@code end}. */
     void say(long number, long end) throws IOException {
         slot.clear();
         slot.putLong(MAGIC).putLong(number).putLong(end);
@@ -74,7 +74,7 @@ final class SyncedEnd implements Closeable {
         next = 1 - next;
     }
 
-    /** Returns once what was said is durable. */
+    /** Fsyncs the recorded position. */
     void force() throws IOException {
         file.force();
     }

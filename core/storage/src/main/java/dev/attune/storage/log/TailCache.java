@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest entries, bounded by bytes, so that who follows the log closely never reads the disk. It also holds every
- * entry that is not yet handed to the operating system, whatever the bound. Not thread-safe.
+ * Caches the newest entries up to a size limit, so that readers near the tail never read the disk. Entries that are
+ * still in the write buffer are retained regardless of the limit. Not thread-safe.
  */
 final class TailCache {
     /** Counted for each record besides its payload: object headers and the ring's slot. */
@@ -16,7 +16,7 @@ final class TailCache {
 
     private final long bytesMax;
 
-    // Entries first..last, without a gap, in a ring; positions run beside them.
+    // The entries first..last, without a gap, in a ring buffer.
     private @Nullable LogRecord[] ring = new LogRecord[CAPACITY_MIN];
     private long first = 1;
     private long last;
@@ -34,7 +34,7 @@ final class TailCache {
         return unwritten.isEmpty() ? null : unwritten.get(index);
     }
 
-    /** Takes an entry that follows the last one or replaces one that is there. */
+    /** Adds an entry that follows the last one or replaces an existing one. */
     void put(LogRecord record) {
         long index = record.index();
         if (index > last) {
@@ -57,7 +57,9 @@ final class TailCache {
         }
     }
 
-    /** Evicts down to the bound what lies before {@code writtenEnd}, the first position not written yet. */
+    /**
+     * Evicts entries down to the size limit, but only those before {@code writtenEnd}, the first unwritten position.
+     */
     void evict(PositionIndex positions, long writtenEnd) {
         while (bytes > bytesMax && first <= last && positions.get(first) < writtenEnd) {
             dropFirst();
@@ -67,7 +69,7 @@ final class TailCache {
         }
     }
 
-    /** Forgets what lies outside {@code newFirst..newLast}. */
+    /** Discards the entries outside {@code newFirst..newLast}. */
     void retain(long newFirst, long newLast) {
         while (first <= last && first < newFirst) dropFirst();
         while (first <= last && last > newLast) {

@@ -5,15 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A record as it lies in the file: with a check over its place and its bytes, since the file's pages have none over
- * their content.
+ * A stored record with a checksum over its position and bytes, because MVStore does not checksum the content of pages.
  */
 record CheckedRecord(int check, Bytes bytes) {
     static CheckedRecord of(long revision, int sub, Bytes bytes) {
         return new CheckedRecord(checkOf(revision, sub, bytes), bytes);
     }
 
-    /** The bytes, when they belong to this place. */
+    /** Returns the bytes, after verifying the checksum for this position. */
     Bytes at(long revision, int sub) {
         if (checkOf(revision, sub, bytes) != check) {
             throw new DamagedStoreException("the record at revision " + revision + "." + sub + " is damaged", null);

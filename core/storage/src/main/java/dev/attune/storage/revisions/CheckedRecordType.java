@@ -6,7 +6,7 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 
-/** How records lie in a page: length, check, bytes. */
+/** Serializes records in a page: length, checksum, bytes. */
 final class CheckedRecordType extends BasicDataType<CheckedRecord> {
     private static final int OVERHEAD_BYTES = 64;
 

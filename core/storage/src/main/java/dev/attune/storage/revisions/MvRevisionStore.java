@@ -21,15 +21,15 @@ import org.h2.mvstore.RandomAccessStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records in a copy-on-write tree in one file.
+ * Stores records in a copy-on-write tree in one file.
  *
- * <p>Idea: batches gather in memory; after enough of them {@link #commit} writes the changed pages to the file as one
- * new version, without a sync. So the file always holds whole batches, and after a crash of the process opens at the
- * last version written. Only {@link #sync} and {@link #close} wait for the disk; after a crash of the machine in
- * between the store is not trusted (see {@link TrustFile}).
+ * <p>Batches accumulate in memory. After enough of them, {@link #commit} writes the changed pages to the file as one
+ * new version, without an fsync. So the file holds only whole batches, and after a process crash it opens at the last
+ * written version. Only {@link #sync} and {@link #close} fsync; after a machine crash in between, the store is not
+ * trusted (see {@link TrustFile}).
  *
- * <p>Any method throws {@link DamagedStoreException} when it meets damage. A reading thread must not be interrupted:
- * that would close the file.
+ * <p>Any method throws {@link DamagedStoreException} if it finds corruption. A reading thread must not be interrupted,
+ * because that would close the file.
  */
 public final class MvRevisionStore implements RevisionStore {
     private static final String FILE = "revisions.mv";
@@ -64,7 +64,7 @@ public final class MvRevisionStore implements RevisionStore {
     private final MVMap<RecordPosition, CheckedRecord> map;
     private final MVMap<String, String> restore;
 
-    // What each place held before the open batch wrote to it, oldest first.
+    // The undo log of the open batch: the previous record at each written position, oldest first.
     private final List<Former> batch = new ArrayList<>();
     private boolean cleared;
     // The open batch cannot be undone, and the file is marked as incomplete until the commit.
@@ -94,10 +94,10 @@ public final class MvRevisionStore implements RevisionStore {
     }
 
     /**
-     * Opens the store in {@code directory}, or makes an empty one.
+     * Opens the store in {@code directory}, or creates an empty one.
      *
-     * @throws DamagedStoreException when what is there cannot be trusted
-     * @throws IOException when another process has it open, or the disk fails
+     * @throws DamagedStoreException if the existing store cannot be trusted
+     * @throws IOException if another process has it open, or the disk fails
      */
     public static MvRevisionStore open(Path directory, RevisionOptions options) throws IOException {
         return open(directory, options, TrustFile.currentBoot());
@@ -193,7 +193,7 @@ public final class MvRevisionStore implements RevisionStore {
             throw failed(e);
         }
         gatheredBytes += record == null ? 16 : 16 + record.size();
-        // A whole state is no batch that memory could hold.
+        // A restore writes the whole state, which may not fit in memory as one batch.
         if (cleared && gatheredBytes >= options.writeBytes()) writeChecked();
         else if (spilled && gatheredBytes >= SPILL_BYTES && hasRoom()) writeChecked();
     }
@@ -222,7 +222,7 @@ public final class MvRevisionStore implements RevisionStore {
     @Override
     public void scan(long fromRevision, long toRevision, Visitor visitor) {
         if (fromRevision >= toRevision) return;
-        // Who reads everything needs no page twice, and the collector would copy each that the cache holds for a while.
+        // A full scan reads each page once. Caching the pages would only make the garbage collector copy them.
         boolean everything = fromRevision == 0 && toRevision == Long.MAX_VALUE;
         if (everything) store.setCacheSize(PASSING_CACHE_KIB);
         try {
@@ -233,9 +233,8 @@ public final class MvRevisionStore implements RevisionStore {
     }
 
     /**
-     * Writes to the file only when enough has gathered, and then now and then reclaims some of its dead space. While the
-     * disk is full what gathers stays in memory: it is in the log, and the file would be lost with the first write that
-     * fails.
+     * Writes to the file only when enough has accumulated, and occasionally reclaims dead space. While the disk is
+     * full, the batches stay in memory: they are in the log, and a single failed write would ruin the file.
      */
     @Override
     public void commit() {
@@ -270,7 +269,7 @@ public final class MvRevisionStore implements RevisionStore {
         try {
             write();
             if (store.compact(RECLAIM_FILL_PERCENT, RECLAIM_BYTES)) write();
-            // The file ends with what was written last, whatever is free before it.
+            // Free space inside the file does not shrink it, so move the last chunks forward.
             if (fileBytes() > RECLAIM_FILE_BYTES
                     && store.getFillRate() < RECLAIM_FILL_PERCENT
                     && (Object) store.getFileStore() instanceof RandomAccessStore file)
@@ -296,8 +295,8 @@ public final class MvRevisionStore implements RevisionStore {
     }
 
     /**
-     * Costs a write of what has gathered, for which there must be room: else fails with {@code NO_SPACE}, and nothing has
-     * changed. Within a batch that began with {@link #clear} there is no view to give.
+     * Writes the accumulated batches first. If the disk has no space for them, fails with {@code NO_SPACE} and changes
+     * nothing. Must not be called inside a batch that has spilled or began with {@link #clear}.
      */
     @Override
     public View freeze() {
@@ -317,7 +316,7 @@ public final class MvRevisionStore implements RevisionStore {
         }
     }
 
-    /** From here to {@link #commit} the file says that it is not whole, so any of it may be written. */
+    /** Marks the file as incomplete until {@link #commit}, so that parts of the batch may be written earlier. */
     @Override
     public void clear() {
         try {
@@ -330,12 +329,12 @@ public final class MvRevisionStore implements RevisionStore {
         cleared = true;
     }
 
-    /** How many bytes the file has now. */
+    /** Returns the current size of the file. */
     public long fileBytes() {
         return store.getFileStore().size();
     }
 
-    /** Leaves out the open batch, syncs the rest. */
+    /** Discards the open batch, and fsyncs the committed ones. */
     @Override
     public void close() {
         if (closed) return;
@@ -368,7 +367,7 @@ public final class MvRevisionStore implements RevisionStore {
         }
     }
 
-    /** A write of what has gathered copies the pages it lies in, too. */
+    /** Allows a multiple of the pending bytes, because a write also copies the pages that contain them. */
     private boolean hasRoom() {
         return room.has(4 * gatheredBytes);
     }

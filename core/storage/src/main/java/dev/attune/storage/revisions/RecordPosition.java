@@ -1,6 +1,6 @@
 package dev.attune.storage.revisions;
 
-/** Where a record lies: a revision and a number within it. */
+/** The position of a record: a revision, and the record's number within it. */
 record RecordPosition(long revision, int sub) implements Comparable<RecordPosition> {
     @Override
     public int compareTo(RecordPosition other) {

@@ -5,7 +5,7 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 
-/** How places lie in a page: the difference of each revision to the one before, then the number within it. */
+/** Serializes positions in a page: each revision as a delta from the previous one, then the number within it. */
 final class RecordPositionType extends BasicDataType<RecordPosition> {
     private static final int MEMORY_BYTES = 32;
 

@@ -3,12 +3,12 @@ package dev.attune.storage.revisions;
 import dev.attune.consensus.BufferSizes;
 
 /**
- * Bounds of an {@link MvRevisionStore}.
+ * The limits of an {@link MvRevisionStore}.
  *
- * @param cacheMebibytes page cache, 1..4096 MiB
- * @param writeBytes how many bytes of records may gather in memory before the batches so far go to the file; that is
- *     also about what is applied again after a crash of the process
- * @param writeBatches how many batches may gather, at most
+ * @param cacheMebibytes the size of the page cache, 1..4096 MiB
+ * @param writeBytes the bytes of records that may accumulate in memory before they are written to the file; about this
+ *     much is applied again after a process crash
+ * @param writeBatches the maximum number of batches that may accumulate
  */
 public record RevisionOptions(int cacheMebibytes, int writeBytes, int writeBatches) {
     public RevisionOptions {
@@ -18,8 +18,9 @@ public record RevisionOptions(int cacheMebibytes, int writeBytes, int writeBatch
     }
 
     /**
-     * A cache of up to 16 MiB; to the file after 256 KiB or 20,000 batches. The thread that applies waits while pages are
-     * written: with 256 KiB a commit took at most 3 ms of it, with 2 MiB up to 28 ms, for a file 9 % smaller.
+     * Returns the defaults: a cache of up to 16 MiB, and a write after 256 KiB or 20,000 batches. The apply thread
+     * waits while pages are written: at most 3 ms per commit with 256 KiB, but up to 28 ms with 2 MiB, for a file only
+     * 9% smaller.
      */
     public static RevisionOptions defaults() {
         return new RevisionOptions(BufferSizes.scaleToHeap(16), 256 << 10, 20_000);

@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A synced word beside the store: {@code clean}, or the boot of the machine under which it is open.
+ * An fsynced marker file next to the store. It holds {@code clean}, or the machine's boot id while the store is open.
  *
- * <p>Idea: what a process wrote before it died is still there as long as the machine runs on, in order and whole. Once
- * the machine itself went down, any part of what was not synced may be missing. So a store that was open then cannot
- * be trusted, while one left by a process of this same boot can.
+ * <p>The writes of a crashed process survive, complete and in order, as long as the machine keeps running. After a
+ * machine crash, any data that was not fsynced may be missing. So a store that was left open can be trusted only if the
+ * boot id is unchanged.
  */
 final class TrustFile {
     static final String NAME = "revisions.state";
@@ -32,13 +32,13 @@ final class TrustFile {
         this.boot = boot;
     }
 
-    /** What names this boot of the machine; empty, and so never trusted, where the system does not tell. */
+    /** Returns the machine's boot id. It is empty, and so never trusted, if the system does not provide one. */
     static String currentBoot() throws IOException {
         Path file = Path.of("/proc/sys/kernel/random/boot_id");
         return Files.isReadable(file) ? Files.readString(file).strip() : "";
     }
 
-    /** Whether the store was closed in order, or this machine has not gone down since it was open. */
+    /** Returns whether the store was closed cleanly, or the machine has not rebooted since the store was opened. */
     boolean trusted() throws IOException {
         if (!disk.list(directory).contains(NAME)) return false;
         ByteBuffer bytes = ByteBuffer.allocate(BYTES_MAX);

@@ -10,10 +10,10 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * The bytes of a snapshot, each chunk checked before any of it is handed out; the end is reported only after the
- * manifest and the end of the source were found as they must be. One thread. Closing it closes the source.
+ * Reads a snapshot, and verifies each chunk before returning any of its bytes. It reports the end of the stream only
+ * after verifying the manifest and that nothing follows it. Closing it closes the source. Not thread-safe.
  *
- * <p>Every method throws {@link DamagedSnapshotException} when the snapshot is not as it was written.
+ * <p>Every method throws {@link DamagedSnapshotException} if the snapshot is corrupt.
  */
 public final class CheckedSnapshotReader extends InputStream {
     private final DataInputStream in;
@@ -87,7 +87,7 @@ public final class CheckedSnapshotReader extends InputStream {
         return new SnapshotHeader(new String(clusterId, StandardCharsets.UTF_8), index, term);
     }
 
-    /** Whether a checked byte is at hand. */
+    /** Reads the next chunk if needed, and returns whether a verified byte is available. */
     private boolean advance() throws IOException {
         if (at < filled) return true;
         if (ended) return false;

@@ -9,7 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
 
 /**
- * Puts checks around a stream of bytes. One thread.
+ * Writes a stream of bytes as checksummed chunks, with a header and a manifest. Not thread-safe.
  *
  * <pre>
  * header    magic (8), version (int), index, term, length of cluster id (int), cluster id in UTF-8, CRC32C of all that

@@ -2,7 +2,7 @@ package dev.attune.storage.snapshot;
 
 import java.io.IOException;
 
-/** A snapshot is not as it was written, or is no snapshot: use an older one or a peer's. */
+/** Thrown when a file is a corrupt snapshot, or not a snapshot. Use an older snapshot, or one from a peer. */
 public final class DamagedSnapshotException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * The snapshots in a directory, named by the last entry in them. A file has its name only once it is whole and
- * synced. Writing methods are called by one thread at a time, reading ones by any.
+ * The snapshots in a directory, named after the index of their last entry. A file gets its name only when it is
+ * complete and fsynced. One thread at a time may call the writing methods; any thread may call the reading methods.
  */
 public final class SnapshotFiles {
     private static final String PREFIX = "snapshot-";
@@ -56,7 +56,7 @@ public final class SnapshotFiles {
         return file;
     }
 
-    /** Takes over a snapshot in its file form (a backup, a peer's), checked as it is copied. */
+    /** Imports a snapshot file, such as a backup or a peer's snapshot, and verifies it while copying. */
     public SnapshotHeader adopt(InputStream file) throws IOException {
         CheckedSnapshotReader reader = new CheckedSnapshotReader(file);
         write(reader.header(), out -> reader.transferTo(out));
@@ -74,14 +74,14 @@ public final class SnapshotFiles {
         return indexes;
     }
 
-    /** The newest snapshot that is whole; damaged ones are passed over. */
+    /** Returns the index of the newest intact snapshot, skipping corrupt ones. */
     public OptionalLong newestIntact() throws IOException {
         for (long index : list()) {
             try (CheckedSnapshotReader reader = read(index)) {
                 reader.verify();
                 return OptionalLong.of(index);
             } catch (DamagedSnapshotException e) {
-                // An older one may still serve; the damaged file stays for whoever looks into it.
+                // An older snapshot may still be usable. The corrupt file is kept for diagnosis.
             }
         }
         return OptionalLong.empty();
@@ -148,7 +148,7 @@ public final class SnapshotFiles {
         }
     }
 
-    /** Gives the bytes of a snapshot. */
+    /** Supplies the content of a snapshot. */
     @FunctionalInterface
     public interface Content {
         /** Writes all of it to {@code out}, which it does not close. */

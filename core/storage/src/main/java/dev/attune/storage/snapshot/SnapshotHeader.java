@@ -1,10 +1,10 @@
 package dev.attune.storage.snapshot;
 
 /**
- * What a snapshot is of.
+ * Identifies the state that a snapshot contains.
  *
- * @param clusterId the cluster it was taken in; at most 256 characters
- * @param index the last log entry in it
+ * @param clusterId the cluster in which it was taken; at most 256 characters
+ * @param index the index of the last log entry that it includes
  * @param term that entry's term
  */
 public record SnapshotHeader(String clusterId, long index, long term) {

@@ -3,14 +3,15 @@ package dev.attune.storage.snapshot;
 import java.util.function.LongSupplier;
 
 /**
- * Says when the next snapshot is due: after some entries or bytes, and not before the log has outgrown the state. A large
- * state is so not written again and again for a few changes, nor one that grows with its history before that is compacted.
+ * Decides when the next snapshot is due: after a minimum number of entries or bytes, and not before the log has
+ * outgrown the state. This avoids rewriting a large state after a few changes, or a state that grows with its history
+ * until the next compaction.
  */
 public final class SnapshotPace {
-    /** About what a record of the log holds beside its command. */
+    /** The approximate overhead of a log record, in addition to its command. */
     private static final long RECORD_BYTES = 64;
 
-    /** A snapshot as small as this is written without a thought. */
+    /** A state up to this size is cheap to write, so its snapshot does not wait for the log to outgrow it. */
     private static final long SMALL_BYTES = 4 << 20;
 
     private final long entriesMin;
@@ -23,7 +24,7 @@ public final class SnapshotPace {
         this.bytesMin = bytesMin;
     }
 
-    /** Whether to write one after as many entries with commands of as many bytes. */
+    /** Returns whether a snapshot is due after this many entries and command bytes. */
     public boolean due(long entries, long bytes) {
         if (entries < entriesMin && bytes < bytesMin) return false;
         long state = stateBytes.getAsLong();

@@ -13,27 +13,27 @@ import org.jspecify.annotations.Nullable;
  * takes time in proportion to the number of records.
  */
 public final class InMemoryRevisionStore implements RevisionStore {
-    private final ConcurrentSkipListMap<Place, Bytes> records = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<Position, Bytes> records = new ConcurrentSkipListMap<>();
     // The undo log of the open batch: the previous record at each written position, oldest first.
     private final List<Former> uncommitted = new ArrayList<>();
 
     @Override
     public void put(long revision, int sub, @Nullable Bytes record) {
-        Place place = new Place(revision, sub);
-        Bytes former = record == null ? records.remove(place) : records.put(place, record);
-        uncommitted.add(new Former(place, former));
+        Position position = new Position(revision, sub);
+        Bytes former = record == null ? records.remove(position) : records.put(position, record);
+        uncommitted.add(new Former(position, former));
     }
 
     @Override
     public @Nullable Bytes get(long revision, int sub) {
-        return records.get(new Place(revision, sub));
+        return records.get(new Position(revision, sub));
     }
 
     @Override
     public void scan(long fromRevision, long toRevision, Visitor visitor) {
         if (fromRevision >= toRevision) return;
         visit(
-                records.subMap(new Place(fromRevision, Integer.MIN_VALUE), new Place(toRevision, Integer.MIN_VALUE)),
+                records.subMap(new Position(fromRevision, Integer.MIN_VALUE), new Position(toRevision, Integer.MIN_VALUE)),
                 visitor);
     }
 
@@ -50,14 +50,14 @@ public final class InMemoryRevisionStore implements RevisionStore {
 
     @Override
     public View freeze() {
-        TreeMap<Place, Bytes> copy = new TreeMap<>(records);
+        TreeMap<Position, Bytes> copy = new TreeMap<>(records);
         undo(copy);
         return new FrozenRecords(copy);
     }
 
     @Override
     public void clear() {
-        for (Map.Entry<Place, Bytes> each : records.entrySet())
+        for (Map.Entry<Position, Bytes> each : records.entrySet())
             uncommitted.add(new Former(each.getKey(), each.getValue()));
         records.clear();
     }
@@ -65,32 +65,32 @@ public final class InMemoryRevisionStore implements RevisionStore {
     @Override
     public void close() {}
 
-    private void undo(Map<Place, Bytes> map) {
+    private void undo(Map<Position, Bytes> map) {
         for (int i = uncommitted.size() - 1; i >= 0; i--) {
             Former former = uncommitted.get(i);
-            if (former.record() == null) map.remove(former.place());
-            else map.put(former.place(), former.record());
+            if (former.record() == null) map.remove(former.position());
+            else map.put(former.position(), former.record());
         }
     }
 
-    private static void visit(Map<Place, Bytes> map, Visitor visitor) {
-        for (Map.Entry<Place, Bytes> each : map.entrySet()) {
-            Place at = each.getKey();
+    private static void visit(Map<Position, Bytes> map, Visitor visitor) {
+        for (Map.Entry<Position, Bytes> each : map.entrySet()) {
+            Position at = each.getKey();
             if (!visitor.visit(at.revision(), at.sub(), each.getValue())) return;
         }
     }
 
-    private record Place(long revision, int sub) implements Comparable<Place> {
+    private record Position(long revision, int sub) implements Comparable<Position> {
         @Override
-        public int compareTo(Place other) {
+        public int compareTo(Position other) {
             int byRevision = Long.compare(revision, other.revision);
             return byRevision != 0 ? byRevision : Integer.compare(sub, other.sub);
         }
     }
 
-    private record Former(Place place, @Nullable Bytes record) {}
+    private record Former(Position position, @Nullable Bytes record) {}
 
-    private record FrozenRecords(TreeMap<Place, Bytes> records) implements View {
+    private record FrozenRecords(TreeMap<Position, Bytes> records) implements View {
         @Override
         public void scan(Visitor visitor) {
             visit(records, visitor);

@@ -77,7 +77,7 @@ final class Leases {
     }
 
     /** Makes the leader of {@code term} responsible for expiring leases. Refused if a later leader already is. */
-    void keptBy(long term) {
+    void setKeeper(long term) {
         Held before = keeper;
         if (before != null && before.ttlMillis() == term) return;
         if (before != null) {

@@ -119,7 +119,7 @@ final class OrderedKeys {
             return empty ? at : below(page, range.end());
         }
 
-        private void turn() {
+        private void nextPage() {
             page = rest.next();
             at = 0;
             end = rest.hasNext() || range.isUnbounded() ? page.size() : below(page, range.end());
@@ -128,7 +128,7 @@ final class OrderedKeys {
         long countRest() {
             long count = (long) end - at;
             while (rest.hasNext()) {
-                turn();
+                nextPage();
                 count += end;
             }
             return count;
@@ -136,7 +136,7 @@ final class OrderedKeys {
 
         @Override
         public boolean hasNext() {
-            if (at == end && rest.hasNext()) turn();
+            if (at == end && rest.hasNext()) nextPage();
             return at < end;
         }
 

@@ -55,7 +55,7 @@ final class RequestTable {
     }
 
     /** Returns the encoded response to a request that was applied before, or null for a new one. */
-    byte @Nullable [] answered(RequestId id, long revision) {
+    byte @Nullable [] findResponse(RequestId id, long revision) {
         int slot = index.findFrom(id.clientId(), id.sequence());
         if (slot == NONE || index.sequence(slot) != id.sequence())
             return id.sequence() < index.floor(id.clientId()) ? alreadyApplied(revision) : null;

@@ -102,7 +102,7 @@ final class SnapshotReader {
             throw new DamagedStateException(
                     "snapshot record size: " + length + " (expected: 0.." + RECORD_BYTES_MAX + ")");
         byte[] record = in.readNBytes(length);
-        if (record.length != length) throw cut();
+        if (record.length != length) throw truncated();
         expectChecksum(kind, head, record);
         if (revision < lastRevision || (revision == lastRevision && sub <= lastSub))
             throw new DamagedStateException("snapshot record at " + revision + "." + sub + ": out of order");
@@ -138,11 +138,11 @@ final class SnapshotReader {
             in.readFully(bytes);
             return bytes;
         } catch (EOFException e) {
-            throw cut();
+            throw truncated();
         }
     }
 
-    private static DamagedStateException cut() {
+    private static DamagedStateException truncated() {
         return new DamagedStateException("snapshot: cut short");
     }
 

@@ -168,7 +168,7 @@ public final class Store implements AutoCloseable {
             return ResultCodec.encode(CommandResult.refused(revision(), e.code(), message == null ? "" : message));
         }
         begin(index);
-        byte[] repeated = state.answered(decoded);
+        byte[] repeated = state.findResponse(decoded);
         if (repeated != null) return repeated;
         ResultMeter meter = ResultMeter.upTo(resultBytesMax);
         byte[] result = ResultCodec.encode(run(decoded, meter));
@@ -180,7 +180,7 @@ public final class Store implements AutoCloseable {
     /** As {@link #apply(long, byte[])}, without the encoding. */
     public CommandResult apply(long index, Command command) {
         begin(index);
-        byte[] repeated = state.answered(command);
+        byte[] repeated = state.findResponse(command);
         if (repeated != null) return ResultCodec.decode(repeated);
         ResultMeter meter = ResultMeter.upTo(RESULT_BYTES_MAX);
         CommandResult result = run(command, meter);
@@ -203,7 +203,7 @@ public final class Store implements AutoCloseable {
      * reading further, if it exceeds that limit.
      */
     public long measure(Command.Mutate mutate, long bytesMax) {
-        if (state.answered(mutate) != null) return 0;
+        if (state.findResponse(mutate) != null) return 0;
         ResultMeter meter = ResultMeter.upTo(bytesMax);
         state.evaluator().measure(mutate.operation(), meter);
         return meter.exceeded() ? bytesMax + 1 : meter.bytes();

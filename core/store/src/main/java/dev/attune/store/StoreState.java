@@ -64,9 +64,9 @@ final class StoreState {
     }
 
     /** Returns the encoded first response if {@code command} is a retry, and otherwise null. */
-    byte @Nullable [] answered(Command command) {
+    byte @Nullable [] findResponse(Command command) {
         RequestId id = command instanceof Command.Mutate mutate ? mutate.requestId() : null;
-        return id == null ? null : requests.answered(id, versions.revision());
+        return id == null ? null : requests.findResponse(id, versions.revision());
     }
 
     /** Stores the first response to a request. */
@@ -170,7 +170,7 @@ final class StoreState {
 
         @Override
         public CommandResult keepLeases(Command.KeepLeases keep) {
-            leases.keptBy(keep.term());
+            leases.setKeeper(keep.term());
             return done(null);
         }
 

@@ -35,15 +35,15 @@ final class WatchView {
     }
 
     void addSynced(Watcher watcher) {
-        watcher.place = synced.size();
+        watcher.syncedIndex = synced.size();
         synced.add(watcher);
     }
 
     void removeSynced(Watcher watcher) {
         Watcher last = synced.remove(synced.size() - 1);
         if (last == watcher) return;
-        synced.set(watcher.place, last);
-        last.place = watcher.place;
+        synced.set(watcher.syncedIndex, last);
+        last.syncedIndex = watcher.syncedIndex;
     }
 
     /** Whether the kind of {@code change} is wanted; its key is in the range. */

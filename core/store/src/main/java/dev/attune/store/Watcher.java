@@ -27,7 +27,7 @@ final class Watcher {
     // In a large revision: the first change that was not yet examined.
     int nextChange;
     // Index in the view's list while synced.
-    int place;
+    int syncedIndex;
     boolean progressWanted;
     // Whether anything was delivered since the last round of progress marks.
     boolean active;

@@ -33,7 +33,8 @@ public final class InMemoryRevisionStore implements RevisionStore {
     public void scan(long fromRevision, long toRevision, Visitor visitor) {
         if (fromRevision >= toRevision) return;
         visit(
-                records.subMap(new Position(fromRevision, Integer.MIN_VALUE), new Position(toRevision, Integer.MIN_VALUE)),
+                records.subMap(
+                        new Position(fromRevision, Integer.MIN_VALUE), new Position(toRevision, Integer.MIN_VALUE)),
                 visitor);
     }
 

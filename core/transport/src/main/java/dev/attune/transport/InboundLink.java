@@ -87,7 +87,8 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
         answer.whenComplete((result, failure) -> respond(channel, request.getId(), result, failure));
     }
 
-    private static CompletableFuture<byte[]> invokeHandler(PeerTransport.Handler handler, MemberId from, ByteString payload) {
+    private static CompletableFuture<byte[]> invokeHandler(
+            PeerTransport.Handler handler, MemberId from, ByteString payload) {
         try {
             return handler.handle(from, payload.toByteArray());
         } catch (RuntimeException e) {

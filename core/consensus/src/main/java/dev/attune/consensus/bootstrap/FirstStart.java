@@ -197,9 +197,9 @@ public final class FirstStart {
         Set<MemberId> silent = decided ? listUnknownPeers(mine) : vote.silent();
         for (MemberId other : silent)
             if (pendingPeers.add(other))
-                diskIds
-                        .ask(other, request)
-                        .whenComplete((answer, failure) -> work(() -> onResponse(other, failure == null ? answer : null)));
+                diskIds.ask(other, request)
+                        .whenComplete(
+                                (answer, failure) -> work(() -> onResponse(other, failure == null ? answer : null)));
         if (!decided) startIfDecided();
         if (!decided || !silent.isEmpty()) scheduleNextPoll(decided ? LATER_PAUSE_MILLIS : PAUSE_MILLIS);
     }

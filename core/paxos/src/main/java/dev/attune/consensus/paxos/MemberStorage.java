@@ -67,7 +67,8 @@ final class MemberStorage implements AutoCloseable {
         boolean others = !options.initial().voters().equals(new TreeSet<>(List.of(options.self())));
         boolean begun = Files.isDirectory(logDirectory);
         if (!begun && options.begun() && !Files.exists(mark(directory))) {
-            requireOtherMembers(others, "the log " + logDirectory + " is gone, though this member took part before", null);
+            requireOtherMembers(
+                    others, "the log " + logDirectory + " is gone, though this member took part before", null);
             setMark(directory);
         }
         SnapshotFiles snapshots = SnapshotFiles.open(directory.resolve("snapshots"));
@@ -88,7 +89,8 @@ final class MemberStorage implements AutoCloseable {
         return new MemberStorage(directory, fresh, snapshots, true);
     }
 
-    private static void requireOtherMembers(boolean others, String reason, @Nullable IOException cause) throws IOException {
+    private static void requireOtherMembers(boolean others, String reason, @Nullable IOException cause)
+            throws IOException {
         if (others) return;
         throw new IOException(
                 reason + ". No other voter is known to learn from. Start again in an empty data directory with the"

@@ -217,7 +217,8 @@ public final class PaxosLog implements ReplicatedLog {
             boolean full = storage.lowOnSpace();
             if (bytes.length > 0 && bytes[0] >= Exchange.OFFER && bytes[0] <= Exchange.BASE)
                 return full && bytes[0] == Exchange.OFFER ? noSpace() : exchange.handle(from, bytes);
-            Message message = PeerMessageValidator.check(from, MessageCodec.decode(bytes), options.self(), view.round());
+            Message message =
+                    PeerMessageValidator.check(from, MessageCodec.decode(bytes), options.self(), view.round());
             Message heard = full || applies.isBacklogFull() ? message.withoutEntries() : message;
             if (heard != null && loop.waiting() < INBOX_MAX && !stopped()) loop.submit(new Input.Received(from, heard));
             return CompletableFuture.completedFuture(new byte[0]);
@@ -464,7 +465,8 @@ public final class PaxosLog implements ReplicatedLog {
 
         private void configured(Fact.ConfigurationChanged changed) {
             String mismatch = findRoleMismatch(changed.configuration());
-            if (mismatch != null) PaxosLog.this.fail("it was added as another kind of member", new IOException(mismatch));
+            if (mismatch != null)
+                PaxosLog.this.fail("it was added as another kind of member", new IOException(mismatch));
             applies.configuration(changed.slot(), changed.configuration());
         }
 

@@ -12,7 +12,7 @@ public final class NumberedNames {
      * Renames the files with this prefix whose numbers are in other digits, as commit 0c429f6 wrote them on a host set to Persian,
      * Arabic or Bengali. Nothing is replaced.
      */
-    public static void mend(Disk disk, Path directory, String prefix) throws IOException {
+    public static void repair(Disk disk, Path directory, String prefix) throws IOException {
         List<String> names = disk.list(directory);
         boolean renamed = false;
         for (String name : names) {

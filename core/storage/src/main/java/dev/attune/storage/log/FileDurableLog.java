@@ -31,7 +31,7 @@ public final class FileDurableLog implements DurableLog {
     private final DiskRoom room;
     private final Closeable lock;
     private final SegmentReserve reserve;
-    private final SyncedEnd said;
+    private final SyncedEnd syncedEndFile;
     private final SegmentWriter writer;
 
     private final LogState state;
@@ -52,7 +52,7 @@ public final class FileDurableLog implements DurableLog {
             LogOptions options,
             LogState state,
             SegmentReserve reserve,
-            SyncedEnd said,
+            SyncedEnd syncedEndFile,
             SegmentWriter writer) {
         this.disk = home.disk;
         this.directory = home.directory;
@@ -61,7 +61,7 @@ public final class FileDurableLog implements DurableLog {
         this.lock = home.lock;
         this.state = state;
         this.reserve = reserve;
-        this.said = said;
+        this.syncedEndFile = syncedEndFile;
         this.writer = writer;
         this.cache = new TailCache(options.cacheBytes());
         this.written = state.bounds();
@@ -89,7 +89,7 @@ public final class FileDurableLog implements DurableLog {
             throws IOException {
         Closeable lock = disk.lock(directory);
         LogRecovery recovery = new LogRecovery(disk, directory);
-        SyncedEnd said = null;
+        SyncedEnd syncedEndFile = null;
         boolean done = false;
         try {
             SegmentWriter.Tail tail = recovery.run();
@@ -102,18 +102,18 @@ public final class FileDurableLog implements DurableLog {
                 state.segments.add(tail.segment());
             }
             disk.syncDirectory(directory);
-            said = SyncedEnd.open(disk, directory);
-            SegmentWriter writer = new SegmentWriter(disk, directory, options, reserve, said, tail);
+            syncedEndFile = SyncedEnd.open(disk, directory);
+            SegmentWriter writer = new SegmentWriter(disk, directory, options, reserve, syncedEndFile, tail);
             // The previous process's writes may still be in the page cache, and must be durable before they are used.
             writer.settle();
-            FileDurableLog log =
-                    new FileDurableLog(new Home(disk, directory, room, lock), options, state, reserve, said, writer);
+            FileDurableLog log = new FileDurableLog(
+                    new Home(disk, directory, room, lock), options, state, reserve, syncedEndFile, writer);
             reserve.start();
             done = true;
             return log;
         } finally {
             if (!done) {
-                if (said != null) said.close();
+                if (syncedEndFile != null) syncedEndFile.close();
                 for (Segment segment : recovery.state().segments) segment.file.close();
                 lock.close();
             }
@@ -318,7 +318,7 @@ public final class FileDurableLog implements DurableLog {
         try {
             if (failure == null) writer.settle();
         } finally {
-            said.close();
+            syncedEndFile.close();
             synchronized (state) {
                 for (Segment segment : state.segments) segment.file.close();
             }

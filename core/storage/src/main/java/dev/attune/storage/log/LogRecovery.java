@@ -37,7 +37,7 @@ final class LogRecovery {
     private ByteBuffer content = ByteBuffer.allocate(0);
     private int chain;
     private boolean marked;
-    private SyncedEnd.@Nullable Said said;
+    private SyncedEnd.@Nullable Position recordedEnd;
 
     LogRecovery(Disk disk, Path directory) {
         this.disk = disk;
@@ -53,7 +53,7 @@ final class LogRecovery {
      * files, even after a failure.
      */
     SegmentWriter.@Nullable Tail run() throws IOException {
-        NumberedNames.mend(disk, directory, SegmentHeader.PREFIX);
+        NumberedNames.repair(disk, directory, SegmentHeader.PREFIX);
         List<Long> numbers = new ArrayList<>();
         for (String name : disk.list(directory)) {
             long number = SegmentHeader.numberIn(name);
@@ -81,10 +81,10 @@ final class LogRecovery {
     }
 
     private void requireNewest(long found) throws IOException {
-        said = SyncedEnd.in(disk, directory);
-        if (said == null || said.number() <= found && found > 0) return;
+        recordedEnd = SyncedEnd.in(disk, directory);
+        if (recordedEnd == null || recordedEnd.number() <= found && found > 0) return;
         throw new DamagedLogException(
-                path(Math.max(1, said.number())),
+                path(Math.max(1, recordedEnd.number())),
                 0,
                 1,
                 Long.MAX_VALUE,
@@ -145,8 +145,8 @@ final class LogRecovery {
     }
 
     private void cutTail(Segment segment, ByteBuffer bytes, int end) throws IOException {
-        if (said != null && said.number() == segment.number && said.end() > end) {
-            throw damaged(segment.path, end, "synced records are missing, " + said.end() + " bytes were synced");
+        if (recordedEnd != null && recordedEnd.number() == segment.number && recordedEnd.end() > end) {
+            throw damaged(segment.path, end, "synced records are missing, " + recordedEnd.end() + " bytes were synced");
         }
         for (int at = end; at < bytes.limit(); at += 8) {
             if (RecordFormat.intactMark(bytes, at, at, segment.salt, crc)) {

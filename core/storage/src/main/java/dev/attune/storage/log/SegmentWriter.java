@@ -17,7 +17,7 @@ final class SegmentWriter {
     private final Path directory;
     private final LogOptions options;
     private final SegmentReserve reserve;
-    private final SyncedEnd said;
+    private final SyncedEnd syncedEndFile;
     private final CRC32C crc = new CRC32C();
     private final SecureRandom random = new SecureRandom();
 
@@ -33,12 +33,13 @@ final class SegmentWriter {
     /** Whether the last record is a mark or the checkpoint, so that no mark is due. */
     private boolean marked;
 
-    SegmentWriter(Disk disk, Path directory, LogOptions options, SegmentReserve reserve, SyncedEnd said, Tail tail) {
+    SegmentWriter(
+            Disk disk, Path directory, LogOptions options, SegmentReserve reserve, SyncedEnd syncedEndFile, Tail tail) {
         this.disk = disk;
         this.directory = directory;
         this.options = options;
         this.reserve = reserve;
-        this.said = said;
+        this.syncedEndFile = syncedEndFile;
         this.buffer = ByteBuffer.allocateDirect(options.bufferBytes());
         this.segment = tail.segment();
         this.chain = tail.chain();
@@ -99,7 +100,7 @@ final class SegmentWriter {
         syncedEnd = bufferOffset;
         mark();
         flush();
-        said.say(segment.number, syncedEnd);
+        syncedEndFile.write(segment.number, syncedEnd);
     }
 
     /**
@@ -108,7 +109,7 @@ final class SegmentWriter {
      */
     void settle() throws IOException {
         sync();
-        said.force();
+        syncedEndFile.force();
         if (bufferOffset == syncedEnd) return;
         segment.file.force();
         syncedEnd = bufferOffset;
@@ -136,8 +137,8 @@ final class SegmentWriter {
         SegmentHeader header = new SegmentHeader(
                 segment.number + 1, sizeFor(options, state, bodyBytes), random.nextInt(), chain, bufferOffset);
         Tail tail = create(disk, directory, reserve, header, state, bounds);
-        said.say(header.number(), tail.end());
-        said.force();
+        syncedEndFile.write(header.number(), tail.end());
+        syncedEndFile.force();
         segment = tail.segment();
         chain = tail.chain();
         bufferOffset = tail.end();

@@ -35,8 +35,8 @@ final class SyncedEnd implements Closeable {
     }
 
     /** The stored position. {@code number} is 0 if there is none. */
-    record Said(long number, long end) {
-        private boolean atLeast(Said other) {
+    record Position(long number, long end) {
+        private boolean atLeast(Position other) {
             return number > other.number || number == other.number && end >= other.end;
         }
     }
@@ -56,17 +56,17 @@ final class SyncedEnd implements Closeable {
     }
 
     /** Reads the position stored in {@code directory}; null if the file does not exist. */
-    static @Nullable Said in(Disk disk, Path directory) throws IOException {
+    static @Nullable Position in(Disk disk, Path directory) throws IOException {
         if (!disk.list(directory).contains(NAME)) return null;
         try (DiskFile file = disk.open(directory.resolve(NAME))) {
-            Said first = read(file, 0);
-            Said second = read(file, 1);
+            Position first = read(file, 0);
+            Position second = read(file, 1);
             return first.atLeast(second) ? first : second;
         }
     }
 
     /** Records that the segment is fsynced up to {@code end}. */
-    void say(long number, long end) throws IOException {
+    void write(long number, long end) throws IOException {
         slot.clear();
         slot.putLong(MAGIC).putLong(number).putLong(end);
         slot.putInt(check(slot, crc)).flip();
@@ -84,12 +84,12 @@ final class SyncedEnd implements Closeable {
         file.close();
     }
 
-    private static Said read(DiskFile file, int which) throws IOException {
+    private static Position read(DiskFile file, int which) throws IOException {
         ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
         if (file.read(slot, (long) which * SLOT_DISTANCE) < SLOT_BYTES
                 || slot.getLong(0) != MAGIC
-                || slot.getInt(SLOT_BYTES - 4) != check(slot, new CRC32C())) return new Said(0, 0);
-        return new Said(slot.getLong(8), slot.getLong(16));
+                || slot.getInt(SLOT_BYTES - 4) != check(slot, new CRC32C())) return new Position(0, 0);
+        return new Position(slot.getLong(8), slot.getLong(16));
     }
 
     private static int check(ByteBuffer slot, CRC32C crc) {

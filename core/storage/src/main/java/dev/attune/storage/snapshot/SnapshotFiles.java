@@ -42,7 +42,7 @@ public final class SnapshotFiles {
     /** As {@link #open(Path)}, in a directory of another disk. */
     public static SnapshotFiles open(Disk disk, Path directory) throws IOException {
         SnapshotFiles files = new SnapshotFiles(disk, directory);
-        NumberedNames.mend(disk, directory, PREFIX);
+        NumberedNames.repair(disk, directory, PREFIX);
         for (String name : disk.list(directory)) {
             if (name.startsWith(PREFIX) && name.endsWith(TEMPORARY)) disk.delete(directory.resolve(name));
         }

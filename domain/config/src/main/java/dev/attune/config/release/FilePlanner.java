@@ -388,7 +388,8 @@ public final class FilePlanner {
         }
     }
 
-    private static Release createRelease(long number, long parent, Content text, ReleaseKind kind, ReleaseMetadata metadata) {
+    private static Release createRelease(
+            long number, long parent, Content text, ReleaseKind kind, ReleaseMetadata metadata) {
         return new Release(
                 number,
                 kind,

@@ -240,7 +240,8 @@ public final class Agent {
             if (target.progress().state() == InstanceState.RESTARTING && isBeingWritten(id, instance, target))
                 return false;
             Optional<InstanceProgress> next = FleetRules.afterStop(rollout, instance, target.progress(), nowMillis);
-            next.flatMap(dropped -> issueWrite(rollout, instance, target, dropped)).ifPresent(writes::add);
+            next.flatMap(dropped -> issueWrite(rollout, instance, target, dropped))
+                    .ifPresent(writes::add);
             stop.handedOut = true;
             return next.isEmpty();
         }));

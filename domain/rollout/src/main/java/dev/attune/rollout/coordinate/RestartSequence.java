@@ -148,7 +148,8 @@ final class RestartSequence {
     boolean isRestartedInstanceAway() {
         return !record.phase().isUndo()
                 && restarted.keySet().stream()
-                        .anyMatch(each -> !explainsAbsence(each) && input.absentMillis().containsKey(each));
+                        .anyMatch(each ->
+                                !explainsAbsence(each) && input.absentMillis().containsKey(each));
     }
 
     /** Returns the transition that starts a stage again after its restarts, so that its time and its guards cover the new processes. */

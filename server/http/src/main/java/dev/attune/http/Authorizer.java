@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Says who sends a request. Identity comes from the bearer token alone: no header, address or agent exempts anybody. What
- * somebody may do is said by their {@link Principal}. Callable from any thread; never blocks.
+ * Authenticates requests. Identity comes only from the bearer token: no header, address or user agent is exempt. The
+ * {@link Principal} decides what the caller may do. Thread-safe. Called on event loops, so it must not block.
  */
 public interface Authorizer {
     /**
-     * Completes with who holds {@code bearerToken}: {@link Principal#ANONYMOUS} for none, and fails with
-     * {@code UNAUTHENTICATED} for one that is unknown, expired or revoked.
+     * Completes with the owner of {@code bearerToken}, or with {@link Principal#ANONYMOUS} if there is no token. Fails
+     * with {@code UNAUTHENTICATED} if the token is unknown, expired or revoked.
      */
     CompletableFuture<Principal> authenticate(Optional<String> bearerToken);
 }

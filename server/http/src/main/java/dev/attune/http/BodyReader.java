@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the bodies of requests: of bounded length, in bounded time. Called on the request's loop. */
+/** Reads request bodies within a size limit and a timeout. Called on the request's event loop. */
 final class BodyReader {
     private static final String CONTINUE = "100-continue";
 
@@ -28,7 +28,7 @@ final class BodyReader {
         this.timeMax = timeMax;
     }
 
-    /** Why this body is not read; null when it may be, as far as its head tells. */
+    /** Returns the error response if the headers already rule out the body, or else null. */
     static @Nullable Reply refusal(HttpServerRequest raw, Route route) {
         if (declaredLength(raw) > route.bodyBytesMax()) return tooLarge(route);
         String expected = raw.getHeader("Expect");
@@ -38,12 +38,12 @@ final class BodyReader {
     }
 
     /**
-     * Passes on the body, or the response for a sender who exceeds a limit; one of them, once.
+     * Calls one of the consumers, once: with the body, or with the error response if the client exceeds a limit.
      *
-     * @param held grows before the body does; the caller closes it once it has received the body
+     * @param held is resized before the buffer grows; the caller closes it once it has received the body
      */
     void read(HttpServerRequest raw, Route route, Reservation held, Consumer<Bytes> whole, Consumer<Reply> refused) {
-        // Only over HTTP/2 may a body come unannounced.
+        // Only HTTP/2 allows a body without Content-Length or Transfer-Encoding.
         if (raw.version() != HttpVersion.HTTP_2
                 && declaredLength(raw) == 0
                 && raw.getHeader("Transfer-Encoding") == null) {
@@ -63,7 +63,7 @@ final class BodyReader {
         raw.resume();
     }
 
-    /** One body while it arrives. */
+    /** A body that is being received. */
     private final class Upload {
         private final Route route;
         private final Reservation held;
@@ -77,7 +77,7 @@ final class BodyReader {
             this.route = route;
             this.held = held;
             this.refused = refused;
-            // A sender that trickles would hold memory for ever, because the idle timeout sees bytes.
+            // A client that sends very slowly never hits the idle timeout, and would hold memory forever.
             this.timer = vertx.setTimer(timeMax.toMillis(), late -> refuse(tooSlow()));
         }
 
@@ -119,7 +119,7 @@ final class BodyReader {
         }
     }
 
-    /** 0 for no body; for one of unknown length 1, since only reading it will tell. */
+    /** Returns the Content-Length: 0 if there is no body, and 1 if the length is unknown. */
     static long declaredLength(HttpServerRequest raw) {
         String text = raw.getHeader("Content-Length");
         if (text == null) return raw.getHeader("Transfer-Encoding") == null ? 0 : 1;

@@ -7,34 +7,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds how many connections are open, and how many of one address have not yet shown a valid credential, so that one
- * host without a token cannot take the room of all others. Safe to share between threads.
+ * Limits the number of open connections, and the number of unauthenticated ones per address, so that one host without a
+ * token cannot use up all connections. Thread-safe.
  */
 final class ConnectionLimiter {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimiter.class);
 
     private final AtomicBoolean warned = new AtomicBoolean();
     private final int max;
-    private final int unprovenPerAddressMax;
+    private final int unauthenticatedPerAddressMax;
     private final AtomicInteger open = new AtomicInteger();
-    private final ConcurrentHashMap<Peer, Boolean> unproven = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<String, Integer> unprovenByAddress = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Peer, Boolean> unauthenticated = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, Integer> unauthenticatedByAddress = new ConcurrentHashMap<>();
 
     /** The other end of one connection. */
     record Peer(String address, int port) {}
 
-    ConnectionLimiter(int max, int unprovenPerAddressMax) {
+    ConnectionLimiter(int max, int unauthenticatedPerAddressMax) {
         this.max = max;
-        this.unprovenPerAddressMax = unprovenPerAddressMax;
+        this.unauthenticatedPerAddressMax = unauthenticatedPerAddressMax;
     }
 
     /** Counts a new connection; false when it must be closed. {@link #closed} follows in either case. */
     boolean opened(Peer peer) {
-        unproven.put(peer, true);
-        int ofAddress = unprovenByAddress.merge(peer.address(), 1, Integer::sum);
-        if (count() && ofAddress <= unprovenPerAddressMax) return true;
+        unauthenticated.put(peer, true);
+        int ofAddress = unauthenticatedByAddress.merge(peer.address(), 1, Integer::sum);
+        if (count() && ofAddress <= unauthenticatedPerAddressMax) return true;
         // The client can see the close and reconnect before the close is reported here.
-        removeUnproven(peer);
+        removeUnauthenticated(peer);
         return false;
     }
 
@@ -51,18 +51,18 @@ final class ConnectionLimiter {
         return count <= max;
     }
 
-    /** A valid credential arrived on the connection. */
-    void proven(Peer peer) {
-        removeUnproven(peer);
+    /** Records that a valid credential arrived on the connection. */
+    void markAuthenticated(Peer peer) {
+        removeUnauthenticated(peer);
     }
 
-    private void removeUnproven(Peer peer) {
-        if (unproven.remove(peer) != null)
-            unprovenByAddress.computeIfPresent(peer.address(), (address, count) -> count == 1 ? null : count - 1);
+    private void removeUnauthenticated(Peer peer) {
+        if (unauthenticated.remove(peer) != null)
+            unauthenticatedByAddress.computeIfPresent(peer.address(), (address, count) -> count == 1 ? null : count - 1);
     }
 
     void closed(Peer peer) {
-        removeUnproven(peer);
+        removeUnauthenticated(peer);
         open.decrementAndGet();
     }
 }

@@ -10,28 +10,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How a request shows who sent it. */
+/** Authenticates a request from the credential that it carries. */
 @FunctionalInterface
 public interface Credential {
     /** A token in {@code Authorization: Bearer}. */
     Credential BEARER = token(request -> bearer(request.getHeader("Authorization")));
 
-    /** Nothing: everybody is anonymous, whatever they send. */
+    /** Treats every caller as anonymous, whatever it sends. */
     Credential NONE = (request, authorizer) -> CompletableFuture.completedFuture(Principal.ANONYMOUS);
 
     /**
-     * Completes with who sent the request: {@link Principal#ANONYMOUS} when it shows nothing. Fails with
-     * {@code UNAUTHENTICATED} when what it shows is not valid. Called on the connection's loop with a paused request;
-     * must not block.
+     * Completes with the caller, or with {@link Principal#ANONYMOUS} if the request has no credential. Fails with
+     * {@code UNAUTHENTICATED} if the credential is invalid. Called on the connection's event loop with a paused
+     * request; must not block.
      */
     CompletableFuture<Principal> caller(HttpServerRequest request, Authorizer authorizer);
 
-    /** A token that is sent in this place. */
+    /** Returns a credential that authenticates the token which the function extracts from a request. */
     static Credential token(Function<HttpServerRequest, Optional<String>> place) {
         return (request, authorizer) -> authorizer.authenticate(place.apply(request));
     }
 
-    /** The values of a query parameter, in any letter case. All of the query must be well-formed for it. */
+    /**
+     * Returns the values of a query parameter, ignoring the case of its name. Fails if any part of the query is
+     * malformed.
+     */
     static List<String> parameter(HttpServerRequest request, String name) {
         try {
             return request.params().getAll(name);
@@ -40,7 +43,7 @@ public interface Credential {
         }
     }
 
-    /** The token in an {@code Authorization} header. */
+    /** Returns the token in an {@code Authorization} header. */
     static Optional<String> bearer(@Nullable String header) {
         String scheme = "Bearer ";
         if (header == null) return Optional.empty();

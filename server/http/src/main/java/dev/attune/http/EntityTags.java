@@ -11,16 +11,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What {@code If-Match} or {@code If-None-Match} names (RFC 9110, 13.1).
+ * The value of an {@code If-Match} or {@code If-None-Match} header (RFC 9110, 13.1).
  *
- * @param any whether it is {@code *}: whatever exists
- * @param tags empty when {@code any}
+ * @param any whether the value is {@code *}, which matches anything that exists
+ * @param tags empty if {@code any} is set
  */
 public record EntityTags(boolean any, List<Tag> tags) {
-    // A number without quotes is what people type; a quoted tag may hold commas.
+    // Accepts an unquoted number, because people type that. A quoted tag may contain commas.
     private static final Pattern ELEMENT = Pattern.compile("\\s*(?:(W/)?\"([^\"]*)\"|([0-9]+))\\s*(?:,|$)");
 
-    /** @param weak whether it was marked with {@code W/}: of the same meaning, though perhaps not of the same bytes */
+    /** @param weak whether the tag has the prefix {@code W/}: the content is equivalent, but its bytes may differ */
     public record Tag(String text, boolean weak) {}
 
     public EntityTags {
@@ -46,27 +46,27 @@ public record EntityTags(boolean any, List<Tag> tags) {
         return new EntityTags(false, tags);
     }
 
-    /** The one number that is named, strongly; empty for anything else. */
+    /** Returns the number if the value is a single strong, numeric tag. */
     public OptionalLong onlyNumber() {
         if (tags.size() != 1 || tags.get(0).weak() || !tags.get(0).text().matches("[0-9]{1,18}"))
             return OptionalLong.empty();
         return OptionalLong.of(Long.parseLong(tags.get(0).text()));
     }
 
-    /** Whether these bytes are named, as {@code If-Match} compares: a weak tag never is. */
+    /** Returns whether a tag matches by the strong comparison of {@code If-Match}. A weak tag never does. */
     public boolean matchesStrongly(String current) {
         return any || tags.stream().anyMatch(each -> !each.weak() && each.text().equals(current));
     }
 
-    /** Whether this meaning is named, as {@code If-None-Match} compares. */
+    /** Returns whether a tag matches by the weak comparison of {@code If-None-Match}. */
     public boolean matchesWeakly(String current) {
         return any || tags.stream().anyMatch(each -> each.text().equals(current));
     }
 
     /**
-     * Holds the conditions of a write against the number that is the present state's tag.
+     * Checks the preconditions of a write against the current ETag, which is a number.
      *
-     * @param current 0 when nothing exists
+     * @param current 0 if the resource does not exist
      */
     public static void require(Request request, String what, long current) {
         String tag = Long.toString(current);
@@ -78,7 +78,7 @@ public record EntityTags(boolean any, List<Tag> tags) {
             throw failed("If-None-Match", what, current, "expected: not " + unwanted.get());
     }
 
-    /** The answer to a read, or what its conditions make of it. */
+    /** Applies the preconditions of a read: returns the reply or a 304, or fails with {@code FAILED_PRECONDITION}. */
     static Reply condition(Request request, Reply reply) {
         Optional<String> header = reply.header("ETag");
         if (header.isEmpty()

@@ -7,25 +7,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The manners of one way in: the API, a foreign protocol, or pages for browsers. The routes below its prefix stand in the
- * {@link RouteTable} like all others, each with its permission; this says how their requests are read and refused.
+ * The conventions of one entry point: the native API, a compatibility API, or pages for browsers. It defines how
+ * requests below its prefix are parsed and refused. Their routes and permissions are in the {@link RouteTable}, like
+ * all others.
  *
- * @param name what the log calls it
- * @param prefix begins and ends with a slash; the longest that fits a path counts. {@code /} is the API, or the one
- *     facade of a listener of its own
- * @param exact whether unknown query parameters and a slash at the end of a path are refused. Programs that were written
- *     for another server send both; then such parameters are not read, and the last segment of such a path is empty
- * @param credential how its callers show who they are
- * @param failures the format of their error responses
+ * @param name the name in the log
+ * @param prefix starts and ends with a slash; the longest matching prefix wins. {@code /} is the native API, or the
+ *     only facade of a dedicated listener
+ * @param exact whether unknown query parameters and trailing slashes are refused. Clients of other servers send both.
+ *     If false, such parameters are ignored, and a trailing slash gives an empty last segment
+ * @param credential how callers authenticate
+ * @param failures the format of error responses
  */
 public record Facade(String name, String prefix, boolean exact, Credential credential, FailureForm failures) {
-    /** How one way in tells failures. */
+    /** The format of a facade's error responses. */
     @FunctionalInterface
     public interface FailureForm {
-        /** Problem documents, as the API tells them. */
+        /** Problem documents, as the native API returns them. */
         FailureForm PROBLEM = (problem, contentType) -> problem;
 
-        /** The same refusal, with its status and headers, for a caller who sent this type of content. */
+        /** Converts a problem document for a request with this content type, keeping its status and headers. */
         Reply translateProblem(Reply problem, @Nullable String contentType);
     }
 
@@ -34,12 +35,12 @@ public record Facade(String name, String prefix, boolean exact, Credential crede
             throw new IllegalArgumentException("prefix: " + prefix + " (expected: begins and ends with /)");
     }
 
-    /** The API, for callers who show who they are like this. */
+    /** Returns the facade of the native API, with this way to authenticate. */
     public static Facade api(Credential credential) {
         return new Facade("api", "/", true, credential, FailureForm.PROBLEM);
     }
 
-    /** The undecoded segments of a path. */
+    /** Returns the undecoded segments of a path. */
     List<String> segments(String path) {
         if (exact || path.equals("/") || path.endsWith("//") || !path.endsWith("/")) return Percent.segments(path);
         List<String> segments = new ArrayList<>(Percent.segments(path.substring(0, path.length() - 1)));
@@ -47,7 +48,7 @@ public record Facade(String name, String prefix, boolean exact, Credential crede
         return segments;
     }
 
-    /** The undecoded parameters of a query. */
+    /** Returns the undecoded parameters of a query. */
     Map<String, String> query(String query) {
         if (exact || query.isEmpty()) return Percent.query(query);
         Map<String, String> parameters = new LinkedHashMap<>();

@@ -8,17 +8,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds back the answer to a request that upgrades its connection to HTTP/2, until the client speaks HTTP/2 too. A large answer
- * right behind the 101 is allowed, but curl fails on it and the JDK's client, which upgrades by default, may never see its end.
+ * Delays the response to a request that upgrades its connection to HTTP/2, until the client has switched too. A large
+ * response directly after the 101 is allowed, but curl fails on it, and the JDK's client, which upgrades by default,
+ * may never see its end.
  */
 final class Http2Upgrade {
     private static final int UPGRADED_STREAM = 1;
-    // Without a limit a client could choose when its stream opens, long after its rights were checked.
+    // Without a limit, a client could delay its stream until long after its permissions were checked.
     private static final long WAIT_SECONDS_MAX = 5;
 
     private Http2Upgrade() {}
 
-    /** The same answer, once the client's first settings have come or are overdue. Called on the request's loop. */
+    /**
+     * Delays the response until the client's first SETTINGS frame arrives or times out. Called on the request's event
+     * loop.
+     */
     static <T> CompletableFuture<T> whenDone(HttpServerRequest raw, CompletableFuture<T> answer) {
         if (raw.version() != HttpVersion.HTTP_2 || raw.streamId() != UPGRADED_STREAM) return answer;
         Http2ConnectionHandler http2 =

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One port, of the API or of a facade: HTTP/1.1, HTTP/2 and WebSocket. Every request goes the same way: resolve the
- * route, authenticate, require the route's permission, read the bounded body, call the handler; a failure is returned as the
- * path's {@link Facade} says.
+ * Serves HTTP/1.1, HTTP/2 and WebSocket on one port, for the native API or a compatibility API. For every request, it
+ * resolves the route, authenticates, checks the route's permission, reads the body up to its limit and calls the
+ * handler. Errors have the format of the path's {@link Facade}.
  */
 public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
@@ -52,7 +52,7 @@ public final class HttpListener implements AutoCloseable {
     private volatile HttpOptions options = HttpOptions.loopback(0);
     private @Nullable SharedPort port;
 
-    /** One whose measurements nobody reads. */
+    /** Creates a listener whose metrics are not exported. */
     public HttpListener(Vertx vertx, RouteTable table, Authorizer authorizer, LiveStreams streams) {
         this(vertx, table, authorizer, streams, new RequestMetrics());
     }
@@ -80,9 +80,9 @@ public final class HttpListener implements AutoCloseable {
             return CompletableFuture.failedFuture(e);
         }
         this.options = options;
-        bodies = new BodyReader(vertx, options.pace().body(), streams.memory().requests());
-        replies = new ReplyWriter(vertx, streams, options.pace().heartbeat());
-        connections = new ConnectionLimiter(options.connectionsMax(), options.unprovenPerAddressMax());
+        bodies = new BodyReader(vertx, options.timeouts().body(), streams.memory().requests());
+        replies = new ReplyWriter(vertx, streams, options.timeouts().heartbeat());
+        connections = new ConnectionLimiter(options.connectionsMax(), options.unauthenticatedPerAddressMax());
         port = new SharedPort(vertx, serverOptions, server -> server.requestHandler(this::handle)
                 .webSocketHandshakeHandler(this::upgrade)
                 .connectionHandler(this::count));
@@ -90,28 +90,29 @@ public final class HttpListener implements AutoCloseable {
     }
 
     private void count(HttpConnection connection) {
-        ConnectionLimiter bounded = connections;
+        ConnectionLimiter limiter = connections;
         ConnectionLimiter.Peer peer = peer(connection.remoteAddress());
-        // The connections of a proxy are those of many clients.
-        boolean fits = options.proxies().contains(peer.address()) ? bounded.openedByProxy() : bounded.opened(peer);
-        // An upgrade to WebSocket takes the connection's own close handler away; the channel stays the same.
-        ((ConnectionBase) connection).channel().closeFuture().addListener(gone -> bounded.closed(peer));
+        // A proxy connects for many clients, so the limit per address does not apply.
+        boolean fits = options.proxies().contains(peer.address()) ? limiter.openedByProxy() : limiter.opened(peer);
+        // A WebSocket upgrade removes the connection's close handler, but keeps the channel.
+        ((ConnectionBase) connection).channel().closeFuture().addListener(gone -> limiter.closed(peer));
         if (!fits) connection.close();
         else if (!table.facadeOf("/").exact()) AuthorityFilter.install(connection);
     }
 
     /**
-     * Reads the certificate files again, for connections from now on; those that are open stay. Waits until that is done.
+     * Reloads the certificate files for new connections, and blocks until that is done. Open connections are not
+     * affected.
      */
     public void renewTls() throws IOException {
         Optional<HttpOptions.Tls> tls = options.tls();
         if (port != null && tls.isPresent()) port.renewTls(ListenerOptions.readKeys(tls.get()));
     }
 
-    /** Stops accepting, lets running requests end for at most {@code drain}, then closes every connection. */
+    /** Stops accepting connections, waits up to {@code drain} for running requests, then closes every connection. */
     public CompletableFuture<Void> shutdown(Duration drain) {
         if (port == null) return CompletableFuture.completedFuture(null);
-        streams.cutAll();
+        streams.closeAll();
         return port.shutdown(drain);
     }
 
@@ -124,14 +125,14 @@ public final class HttpListener implements AutoCloseable {
         raw.pause();
         raw.response().exceptionHandler(gone -> {});
         raw.exceptionHandler(gone -> {});
-        StreamingProtocol guest = table.guestFor(raw.getHeader("Content-Type"));
+        StreamingProtocol protocol = table.findStreamingProtocol(raw.getHeader("Content-Type"));
         Consumer<Throwable> failed =
-                guest == null ? failure -> fail(raw, failure) : failure -> guest.refuse(raw, failure);
+                protocol == null ? failure -> fail(raw, failure) : failure -> protocol.refuse(raw, failure);
         Reply oversized = ConnectionMeter.checkFieldCount(raw);
         if (!ConnectionMeter.admit(raw, streams.memory(), failed::accept)) return;
         if (oversized != null) refuse(raw, oversized);
         else if (table.cors().addHeaders(raw)) replies.refuse(raw, Reply.empty(204));
-        else if (guest != null) onLoop(authenticate(raw), failed, caller -> guest.handle(raw, caller));
+        else if (protocol != null) onLoop(authenticate(raw), failed, caller -> protocol.handle(raw, caller));
         else route(raw);
     }
 
@@ -163,9 +164,9 @@ public final class HttpListener implements AutoCloseable {
             onLoop(
                     authenticate(raw),
                     failure -> fail(raw, failure),
-                    principal -> authorised(raw, found, query, principal));
+                    principal -> authorize(raw, found, query, principal));
         } catch (RuntimeException e) {
-            // The request boundary: whatever a malformed request provokes is its own answer.
+            // A malformed request must fail only itself.
             fail(raw, e);
         }
     }
@@ -177,7 +178,7 @@ public final class HttpListener implements AutoCloseable {
                         meters.record(route.operationId(), raw.response().getStatusCode(), System.nanoTime() - begun));
     }
 
-    private void authorised(
+    private void authorize(
             HttpServerRequest raw, RouteTable.Resolution found, Map<String, String> query, Principal principal) {
         Route route = java.util.Objects.requireNonNull(found.route());
         if (route.verbs().isEmpty()) principal.require(route.permission());
@@ -215,7 +216,7 @@ public final class HttpListener implements AutoCloseable {
                         raw.headers().getAll("X-Forwarded-For"));
     }
 
-    /** A field that was sent on several lines is one with commas between. */
+    /** Returns a header. The values of a repeated header are joined with commas. */
     private static Optional<String> header(HttpServerRequest raw, String name) {
         if (name.equals(Request.ORIGIN)) return Optional.of(Origins.find(raw));
         List<String> lines = raw.headers().getAll(name);
@@ -259,7 +260,7 @@ public final class HttpListener implements AutoCloseable {
         else refuse(raw, Problems.reply(cause));
     }
 
-    /** Tells why there is no answer, as the callers of this path expect failures. */
+    /** Sends an error response in the format of the path's facade. */
     private void refuse(HttpServerRequest raw, Reply problem) {
         Facade.FailureForm failures = table.facadeOf(raw.path()).failures();
         replies.refuse(raw, failures.translateProblem(problem, raw.getHeader("Content-Type")));
@@ -271,14 +272,14 @@ public final class HttpListener implements AutoCloseable {
             handshake.reject(table.refusal().map(HttpListener::statusOf).orElse(404));
             return;
         }
-        // A client that cannot name the protocol would not understand the first frame.
+        // A client that offers none of the subprotocols would not understand the first frame.
         if (!offers(
                 handshake.headers().getAll("Sec-WebSocket-Protocol"),
                 mount.get().subprotocols())) {
             handshake.reject(400);
             return;
         }
-        // Browsers send an origin and are not spoken to here: no page may use a visitor's position in the network.
+        // Only browsers send Origin. Refuse them, so that no web page can use its visitor's network access.
         if (handshake.headers().contains("Origin")) {
             handshake.reject(403);
             return;
@@ -326,24 +327,25 @@ public final class HttpListener implements AutoCloseable {
         return caller;
     }
 
-    /** Fails only through its result. */
+    /** Never throws: a failure is reported through the returned future. */
     private CompletableFuture<Principal> authenticate(
             SocketAddress remote, Supplier<CompletableFuture<Principal>> credential) {
-        ConnectionLimiter bounded = connections;
+        ConnectionLimiter limiter = connections;
         try {
             return credential.get().thenApply(principal -> {
-                if (principal.role().isPresent()) bounded.proven(peer(remote));
+                if (principal.role().isPresent()) limiter.markAuthenticated(peer(remote));
                 return principal;
             });
         } catch (RuntimeException e) {
-            // The request boundary: a credential that is not understood is its own answer.
+            // A malformed credential must fail only its own request.
             return CompletableFuture.failedFuture(e);
         }
     }
 
     /**
-     * Goes on, on this connection's loop, when {@code future} completes; at once when it already has. Whatever goes
-     * wrong, in the future or after it, ends in {@code failed}: a future would swallow it and nobody would answer.
+     * Continues on the connection's event loop when {@code future} completes, or immediately if it already has. Every
+     * failure, in the future or in {@code then}, goes to {@code failed}. Otherwise a future would swallow it, and the
+     * client would get no response.
      */
     private <T> void onLoop(CompletableFuture<T> future, Consumer<Throwable> failed, Consumer<T> then) {
         Context loop = vertx.getOrCreateContext();
@@ -352,7 +354,7 @@ public final class HttpListener implements AutoCloseable {
                 if (failure != null) failed.accept(failure);
                 else then.accept(value);
             } catch (RuntimeException e) {
-                // The request boundary: one request's failure is its own answer.
+                // An exception must fail only this request.
                 failed.accept(e);
             }
         };
@@ -388,14 +390,14 @@ public final class HttpListener implements AutoCloseable {
         return Problems.unwrap(failure) instanceof AttuneException known ? Problems.status(known.code()) : 500;
     }
 
-    /** What the protocols beside the API's own serve. */
+    /** Returns the names of the calls that the streaming protocols serve. */
     public Set<String> streamingCalls() {
         Set<String> all = new TreeSet<>();
-        table.guests().forEach(each -> all.addAll(each.calls()));
+        table.streamingProtocols().forEach(each -> all.addAll(each.calls()));
         return all;
     }
 
-    /** Routes as the listener sees them; for the OpenAPI document. */
+    /** Returns the routes of this listener, for the OpenAPI document. */
     public List<Route> routes() {
         return List.copyOf(table.routes());
     }

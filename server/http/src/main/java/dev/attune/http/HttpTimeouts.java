@@ -3,12 +3,12 @@ package dev.attune.http;
 import java.time.Duration;
 
 /**
- * How long the listener waits for whom.
+ * The timeouts of a listener.
  *
- * @param idle how long a connection may carry nothing in either direction; longer than the load balancers before it
- *     wait, so that they never send a request into a connection that is being closed
- * @param body how long a request's body may take
- * @param heartbeat how long a stream may be quiet before a sign of life is sent on it
+ * @param idle how long a connection may be idle in both directions. It exceeds the idle timeout of load balancers, so
+ *     that they never send a request on a connection that is being closed
+ * @param body how long receiving a request body may take
+ * @param heartbeat how long a stream may be idle before a heartbeat is sent
  */
 public record HttpTimeouts(Duration idle, Duration body, Duration heartbeat) {
     private static final HttpTimeouts USUAL =
@@ -25,18 +25,16 @@ public record HttpTimeouts(Duration idle, Duration body, Duration heartbeat) {
         return USUAL;
     }
 
-    /** The same with another idle time; a quiet stream always says something before it has passed. */
+    /** Returns a copy with this idle timeout, and with a heartbeat interval of at most a third of it. */
     public HttpTimeouts withIdle(Duration time) {
         Duration quiet = time.dividedBy(3);
         return new HttpTimeouts(time, body, quiet.compareTo(heartbeat) < 0 ? quiet : heartbeat);
     }
 
-    /** The same with another time for bodies. */
     public HttpTimeouts withBody(Duration time) {
         return new HttpTimeouts(idle, time, heartbeat);
     }
 
-    /** The same with another time between signs of life. */
     public HttpTimeouts withHeartbeat(Duration time) {
         return new HttpTimeouts(idle, body, time);
     }

@@ -28,8 +28,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * JSON in and out with bounds: depth 64, strings up to the largest body, numbers of 100 digits, no duplicate keys, no
- * unknown properties, nothing after the value. Safe for all threads.
+ * Reads and writes JSON within limits: depth 64, strings up to the largest body, numbers of 100 digits. Duplicate keys,
+ * unknown properties and trailing tokens are refused. Thread-safe.
  */
 public final class Json {
     private static final int TOKENS_MAX = 200_000;
@@ -67,7 +67,6 @@ public final class Json {
         return config -> List.of(shapes).forEach(shape -> config.setCoercion(shape, CoercionAction.Fail));
     }
 
-    /** A new, empty object to fill. */
     public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }

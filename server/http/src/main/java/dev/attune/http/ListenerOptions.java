@@ -18,8 +18,7 @@ final class ListenerOptions {
     // The default of HTTP/2. The library's own lets each client send 16 MiB that no memory pool has admitted.
     private static final int WINDOW_BYTES = 65_535;
 
-    // Programs cancel calls all the time, and a connection carries the watches of many. A flood sends thousands a
-    // second.
+    // Clients often cancel calls, and one connection carries many watches. A flood sends thousands per second.
     private static final int RESETS_MAX = 5_000;
     private static final int RESETS_SECONDS = 10;
 
@@ -32,7 +31,7 @@ final class ListenerOptions {
                 .setTcpNoDelay(true)
                 // Detects a lost client whose idle timeout is suspended.
                 .setTcpKeepAlive(true)
-                .setIdleTimeout((int) options.pace().idle().toMillis())
+                .setIdleTimeout((int) options.timeouts().idle().toMillis())
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setMaxInitialLineLength(URL_BYTES_MAX)
                 .setMaxHeaderSize(HEADER_BYTES_MAX)

@@ -12,20 +12,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Every open event stream, WebSocket, download and gRPC stream by the token that opened it, so that it is cut when the
- * token is revoked or ends, or when a group that gives it rights changes (W10). Safe to share between threads.
+ * Tracks every open event stream, WebSocket, download and gRPC stream by its token. A stream is closed when the token
+ * is revoked or expires, or when a group that grants it permissions changes (W10). Thread-safe.
  */
 public final class LiveStreams {
-    private static final int CUTS_KEPT_MAX = 10_000;
+    private static final int REVOCATIONS_MAX = 10_000;
 
     private final ConcurrentHashMap<String, Set<Open>> byToken = new ConcurrentHashMap<>();
-    // A stream may be on its way here while its rights end; what was cut lately tells when it arrives.
-    private final Map<String, Long> cuts = Collections.synchronizedMap(new LinkedHashMap<>() {
+    // Recent revocations, for streams that were authorized before the revocation but are registered after it.
+    private final Map<String, Long> revocations = Collections.synchronizedMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > CUTS_KEPT_MAX;
+            return size() > REVOCATIONS_MAX;
         }
     });
 
@@ -56,7 +56,7 @@ public final class LiveStreams {
         }
     }
 
-    /** Remembers how to close a caller's stream; the result forgets it. */
+    /** Registers a stream with the action that closes it. Returns the action that unregisters it. */
     public Runnable add(Principal caller, Runnable closer) {
         Open open = new Open(caller, closer);
         grants.add(caller);
@@ -71,40 +71,46 @@ public final class LiveStreams {
         });
     }
 
-    /** Closes every stream of a token that was revoked at a revision, and of its sessions; or those of one session. */
-    public void cutToken(String tokenId, long revision) {
-        cuts.put(token(tokenId), revision);
+    /**
+     * Closes the streams of a token that was revoked at this revision, and of its sessions. The id may also be that of
+     * one session.
+     */
+    public void closeForToken(String tokenId, long revision) {
+        revocations.put(token(tokenId), revision);
         byToken.forEach((id, all) -> {
             if (id.equals(tokenId) || parent(id).equals(tokenId)) close(all, each -> true);
         });
     }
 
-    /** The token of a session, whose id begins with it and a dot. */
+    /** Returns the token id of a session, which is the part of its id before the dot. */
     private static String parent(String id) {
         return id.substring(0, Math.max(0, id.indexOf('.')));
     }
 
-    /** Closes every stream whose rights come from a group that was changed at a revision. */
-    public void cutGroup(String group, long revision) {
-        cuts.put(group(group), revision);
+    /** Closes the streams whose permissions come from a group that changed at this revision. */
+    public void closeForGroup(String group, long revision) {
+        revocations.put(group(group), revision);
         byToken.values()
                 .forEach(all -> close(all, each -> each.groups().contains(group) && each.rightsRevision() < revision));
     }
 
-    /** Closes every stream whose token has ended by then or whose rights ended on its way; called every second or so. */
-    public void cutEnded(long nowMillis) {
+    /**
+     * Closes the streams whose token has expired, or whose permissions were revoked before they were registered. Called
+     * about once a second.
+     */
+    public void closeExpired(long nowMillis) {
         byToken.values().forEach(all -> close(all, each -> isOver(each, nowMillis)));
     }
 
     private boolean isOver(Principal caller, long nowMillis) {
         if (caller.expiresMillis() > 0 && caller.expiresMillis() <= nowMillis) return true;
-        if (cuts.isEmpty()) return false;
-        if (wasCut(token(caller.tokenId()), caller) || wasCut(token(parent(caller.tokenId())), caller)) return true;
-        return caller.groups().stream().anyMatch(each -> wasCut(group(each), caller));
+        if (revocations.isEmpty()) return false;
+        if (wasRevoked(token(caller.tokenId()), caller) || wasRevoked(token(parent(caller.tokenId())), caller)) return true;
+        return caller.groups().stream().anyMatch(each -> wasRevoked(group(each), caller));
     }
 
-    private boolean wasCut(String what, Principal caller) {
-        return cuts.getOrDefault(what, 0L) > caller.rightsRevision();
+    private boolean wasRevoked(String what, Principal caller) {
+        return revocations.getOrDefault(what, 0L) > caller.rightsRevision();
     }
 
     private static String token(String id) {
@@ -119,13 +125,13 @@ public final class LiveStreams {
         for (Open each : List.copyOf(all)) if (which.test(each.caller)) each.closer.run();
     }
 
-    /** How many streams are open. */
+    /** Returns the number of open streams. */
     public int count() {
         return byToken.values().stream().mapToInt(Set::size).sum();
     }
 
     /** Closes every stream. */
-    public void cutAll() {
+    public void closeAll() {
         new ArrayList<>(byToken.values()).forEach(all -> close(all, each -> true));
     }
 }

@@ -21,9 +21,9 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages for browsers below {@code /NAME/}. One document, {@code index.html}, answers every address and draws the page that
- * the address names. What it loads lies below {@code /NAME/a/}, under names that change with the content, so that
- * browsers keep it for good. Anybody may load both: what a page shows it asks of the API.
+ * Serves a single-page application below {@code /NAME/}. Every address returns {@code index.html}, which renders the
+ * requested page. Its assets are below {@code /NAME/a/}, with content hashes in their names, so that browsers can cache
+ * them forever. Both are public, because pages get their data from the API.
  */
 public final class Pages implements Routes {
     private static final String SECURITY_POLICY =
@@ -47,7 +47,7 @@ public final class Pages implements Routes {
     private final Map<String, Bytes> read = new ConcurrentHashMap<>();
     private final Bytes document;
 
-    /** @param files opens {@code FILE.gz}, for instance {@code a/main-1f3b.js.gz}; null when there is none */
+    /** @param files opens {@code FILE.gz}, such as {@code a/main-1f3b.js.gz}, or returns null if it does not exist */
     public Pages(String name, Function<String, @Nullable InputStream> files) {
         this.name = name;
         this.files = files;

@@ -23,7 +23,7 @@ final class PathTemplate implements Comparable<PathTemplate> {
         for (int i = 0; i < ranks.length; i++) ranks[i] = rank(segments.get(i));
     }
 
-    /** The raw (still encoded) parameters, or null when {@code path} does not match. */
+    /** Returns the raw (still encoded) parameters, or null if {@code path} does not match. */
     @Nullable Map<String, String> match(List<String> path) {
         if (rest ? path.size() < segments.size() : path.size() != segments.size()) return null;
         for (int i = 0; i < ranks.length; i++)
@@ -38,7 +38,7 @@ final class PathTemplate implements Comparable<PathTemplate> {
         return names.stream().filter(each -> !each.isEmpty()).toList();
     }
 
-    /** Literal segments come before parameters, and those before a rest, so that the most exact route wins. */
+    /** Orders literal segments before parameters, and those before wildcards, so that the most specific route wins. */
     @Override
     public int compareTo(PathTemplate other) {
         return Arrays.compare(ranks, other.ranks);

@@ -12,13 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Decodes paths and queries once and strictly; anything odd is refused rather than repaired. */
+/** Percent-decodes paths and queries, once and strictly. Malformed input is refused, not repaired. */
 public final class Percent {
     private Percent() {}
 
     /**
-     * The undecoded segments of a path. Refused: empty segments, {@code .} and {@code ..} also when encoded, path
-     * parameters ({@code ;}), backslashes and control characters.
+     * Returns the undecoded segments of a path. Refuses empty segments, {@code .} and {@code ..} also when encoded,
+     * path parameters ({@code ;}), backslashes and control characters.
      */
     static List<String> segments(String path) {
         if (!path.startsWith("/")) throw bad("path: not absolute");
@@ -38,7 +38,7 @@ public final class Percent {
         return segments;
     }
 
-    /** The undecoded parameters of a query; one given twice is refused. */
+    /** Returns the undecoded parameters of a query. Refuses a repeated parameter. */
     static Map<String, String> query(String query) {
         Map<String, String> parameters = new LinkedHashMap<>();
         if (query.isEmpty()) return parameters;

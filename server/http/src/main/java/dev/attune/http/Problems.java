@@ -6,13 +6,13 @@ import dev.attune.model.ErrorCode;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 
-/** Failures as RFC 9457 problem documents with a stable {@code code} and what the caller should do next. */
+/** Converts failures to RFC 9457 problem documents, with a stable {@code code} and advice for the caller. */
 public final class Problems {
     private static final String CHALLENGE = "Bearer realm=\"attune\"";
 
     private Problems() {}
 
-    /** The problem document for a failure; one that is not ours says nothing about the inside. */
+    /** Returns the problem document for a failure. An unexpected exception reveals no internal details. */
     public static Reply reply(Throwable failure) {
         Throwable cause = unwrap(failure);
         if (cause instanceof RetryLaterException later)
@@ -32,7 +32,6 @@ public final class Problems {
         return reply(ErrorCode.INTERNAL, "The server failed; its log has the cause.");
     }
 
-    /** The problem document for a code. */
     public static Reply reply(ErrorCode code, String detail) {
         return reply(status(code), code, detail, next(code));
     }
@@ -59,7 +58,7 @@ public final class Problems {
         return reply;
     }
 
-    /** The failure itself, without the wrappers that futures put around it. */
+    /** Returns the failure without its {@link CompletionException} wrappers. */
     public static Throwable unwrap(Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
@@ -90,7 +89,7 @@ public final class Problems {
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }
 
-    /** What the caller should do next, in one line for people. */
+    /** Returns one line of advice on what the caller should do next. */
     public static String next(ErrorCode code) {
         return switch (code) {
             case INVALID_ARGUMENT -> "Correct the request; repeating it unchanged fails again.";

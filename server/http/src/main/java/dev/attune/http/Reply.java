@@ -12,12 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a route answers: bytes, or a stream of events that goes on. Immutable. */
+/** The response of a route: bytes, a download or an event stream. Immutable. */
 public final class Reply {
     /** The least memory that is reserved for a download. A handler that needs more reserves it in {@link Request#responseMemory}. */
     public static final long DOWNLOAD_BYTES = 4 << 20;
 
-    /** Names the revision that the answer shows, or that the write produced. */
+    /** The header with the revision that was read or written. */
     public static final String REVISION_HEADER = "Attune-Revision";
 
     private final int status;
@@ -39,7 +39,6 @@ public final class Reply {
         this.download = download;
     }
 
-    /** A JSON document. */
     public static Reply json(int status, Object value) {
         return bytes(status, "application/json", Json.write(value));
     }
@@ -48,14 +47,13 @@ public final class Reply {
         return new Reply(status, List.of(Map.entry("Content-Type", contentType)), body, null, null);
     }
 
-    /** Without content. */
     public static Reply empty(int status) {
         return new Reply(status, List.of(), Bytes.EMPTY, null, null);
     }
 
     /**
-     * Server-sent events. {@code start} is called on the connection's loop once the head is written, must not block,
-     * and keeps the stream to send into until it is closed.
+     * Returns a stream of server-sent events. {@code start} is called on the connection's event loop after the headers
+     * are written, and must not block. It may retain the stream and send to it until it is closed.
      */
     public static Reply events(Consumer<SseStream> start) {
         return new Reply(200, List.of(Map.entry("Content-Type", "text/event-stream")), Bytes.EMPTY, start, null);
@@ -66,12 +64,12 @@ public final class Reply {
         return new Reply(200, List.of(Map.entry("Content-Type", "application/json")), Bytes.EMPTY, start, null);
     }
 
-    /** A body of unknown length, written by its own thread as fast as the client takes it. */
+    /** Returns a body of unknown length, which a dedicated thread writes as fast as the client reads. */
     public static Reply download(String contentType, Download download) {
         return new Reply(200, List.of(Map.entry("Content-Type", contentType)), Bytes.EMPTY, null, download);
     }
 
-    /** With one more header; line breaks in the value are a bug and refused. */
+    /** Returns a copy with one more header. A line break in the value is a bug and is refused. */
     public Reply header(String name, String value) {
         if (value.indexOf('\r') >= 0 || value.indexOf('\n') >= 0)
             throw new IllegalArgumentException("header " + name + ": line break in the value");
@@ -81,7 +79,7 @@ public final class Reply {
         return new Reply(status, more, body, events, download);
     }
 
-    /** The same status and headers with another body. */
+    /** Returns a copy with the same status and headers, and another body. */
     public Reply body(String contentType, Bytes other) {
         List<Map.Entry<String, String>> kept = new ArrayList<>();
         for (Map.Entry<String, String> each : headers)
@@ -90,7 +88,7 @@ public final class Reply {
         return new Reply(status, kept, other, null, null);
     }
 
-    /** With the revision header. */
+    /** Returns a copy with the revision header. */
     public Reply revision(long revision) {
         return header(REVISION_HEADER, Long.toString(revision));
     }
@@ -108,14 +106,13 @@ public final class Reply {
         return new Reply(304, kept, Bytes.EMPTY, null, null);
     }
 
-    /** The value of a header; empty when it has none. */
     Optional<String> header(String name) {
         for (Map.Entry<String, String> each : headers)
             if (each.getKey().equalsIgnoreCase(name)) return Optional.of(each.getValue());
         return Optional.empty();
     }
 
-    /** Already answered. */
+    /** Returns this reply as a completed future. */
     public CompletableFuture<Reply> now() {
         return CompletableFuture.completedFuture(this);
     }
@@ -143,7 +140,7 @@ public final class Reply {
     /** Writes a long body. */
     @FunctionalInterface
     public interface Download {
-        /** Blocks while the client is slow; a failure cuts the connection, so that the client notices. */
+        /** Blocks while the client is slow. A failure aborts the response, so that the client notices. */
         void writeTo(OutputStream out) throws IOException;
     }
 }

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Puts answers on the wire. Called on the request's loop. */
+/** Writes responses to the connection. Called on the request's event loop. */
 final class ReplyWriter {
-    /** How long a refused sender may go on, unheard, so that the answer reaches it before the connection closes. */
+    /**
+     * How long the body of a refused request is discarded, so that the response arrives before the connection closes.
+     */
     private static final long LINGER_MILLIS = 1_000;
     // The JDK's client reads no response before it has sent its whole body, and hangs if the stream is reset meanwhile.
     private static final long STREAM_LINGER_MILLIS = 30_000;
@@ -28,7 +30,7 @@ final class ReplyWriter {
             Header.of("Cache-Control", "no-store"),
             Header.of("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'"));
 
-    /** Encoded once. */
+    /** A header that is encoded only once. */
     private record Header(CharSequence name, CharSequence value) {
         static Header of(String name, String value) {
             return new Header(HttpHeaders.createOptimized(name), HttpHeaders.createOptimized(value));
@@ -45,7 +47,7 @@ final class ReplyWriter {
         this.heartbeat = heartbeat;
     }
 
-    /** Answers a request whose body is not wanted, or not all of it: the rest is not read. */
+    /** Sends an error response, and discards the rest of the request body. */
     void refuse(HttpServerRequest raw, Reply reply) {
         if (raw.isEnded() || raw.response().ended()) {
             send(raw, Principal.ANONYMOUS, reply);
@@ -59,7 +61,7 @@ final class ReplyWriter {
         if (more && !shared) raw.response().putHeader("Connection", "close");
         send(raw, Principal.ANONYMOUS, reply);
         if (!more) return;
-        // Others use a shared connection too, so only this stream ends.
+        // Other requests share an HTTP/2 connection, so only this stream is reset.
         long timer = vertx.setTimer(shared ? STREAM_LINGER_MILLIS : LINGER_MILLIS, late -> {
             if (!shared) raw.connection().close();
             else if (!raw.isEnded()) raw.response().reset(0).onFailure(gone -> {});
@@ -67,7 +69,7 @@ final class ReplyWriter {
         if (shared) raw.endHandler(end -> vertx.cancelTimer(timer)).exceptionHandler(gone -> vertx.cancelTimer(timer));
     }
 
-    /** Cuts off an answer that has begun: that is the only sign left that it is not whole. */
+    /** Aborts a response that has started. That is the only way left to show that it is incomplete. */
     void abandon(HttpServerRequest raw) {
         if (raw.version() == HttpVersion.HTTP_2) raw.response().reset();
         else raw.connection().close();

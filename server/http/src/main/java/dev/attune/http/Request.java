@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One authorised request with its body. Accessors of malformed or missing parts fail with {@code INVALID_ARGUMENT}.
- * Safe to share between threads.
+ * An authorized request with its body. Accessors fail with {@code INVALID_ARGUMENT} if their part is malformed or
+ * missing. Thread-safe.
  */
 public final class Request {
     /** The pseudo-header under which the listener supplies {@link #origin}. No client can send it. */
@@ -69,12 +69,12 @@ public final class Request {
         return route;
     }
 
-    /** A parameter of the path as text; decoded once, malformed UTF-8 refused. */
+    /** Returns a path parameter, decoded once. Refuses malformed UTF-8. */
     public String path(String name) {
         return Percent.text(rawPath(name));
     }
 
-    /** A parameter of the path as bytes, which need not be UTF-8. */
+    /** Returns a path parameter as bytes, which need not be UTF-8. */
     public Bytes pathBytes(String name) {
         return Percent.bytes(rawPath(name), false);
     }
@@ -84,18 +84,18 @@ public final class Request {
         return route.method().equals("GET") ? text : text.map(value -> FreeTextChecker.checkParameter(name, value));
     }
 
-    /** A query parameter as bytes, which need not be UTF-8. */
+    /** Returns a query parameter as bytes, which need not be UTF-8. */
     public Optional<Bytes> queryBytes(String name) {
         if (!route.query().containsKey(name)) throw new IllegalArgumentException("query: " + name + " is not declared");
         return Optional.ofNullable(query.get(name)).map(raw -> Percent.bytes(raw, true));
     }
 
-    /** A whole number ≥ 0, or {@code otherwise} when absent. */
+    /** Returns a query parameter as a non-negative integer, or {@code otherwise} if it is absent. */
     public long queryLong(String name, long otherwise) {
         return query(name).map(text -> number(name, text)).orElse(otherwise);
     }
 
-    /** A moment in milliseconds since 1970, or {@code otherwise} when absent. */
+    /** Returns an ISO 8601 query parameter as epoch milliseconds, or {@code otherwise} if it is absent. */
     public long queryTime(String name, long otherwise) {
         String text = query(name).orElse("");
         try {
@@ -123,17 +123,15 @@ public final class Request {
         return header(ORIGIN).orElseThrow();
     }
 
-    /** The revision after that of the last event which the client has; empty when it does not go on with a stream. */
+    /** Returns the revision after {@code Last-Event-ID}, or empty if the client is not resuming a stream. */
     public Optional<Long> afterLastEvent() {
         return header("Last-Event-ID").map(last -> number("Last-Event-ID", last) + 1);
     }
 
-    /** What the present state must be for the call to be carried out. */
     public Optional<EntityTags> ifMatch() {
         return header("If-Match").map(EntityTags::parse);
     }
 
-    /** What the present state must not be for the call to be carried out. */
     public Optional<EntityTags> ifNoneMatch() {
         return header("If-None-Match").map(EntityTags::parse);
     }
@@ -144,9 +142,9 @@ public final class Request {
     }
 
     /**
-     * Gives a wait this end when the client goes away, so that what it holds is let go.
+     * Completes {@code wait} with {@code otherwise} when the client disconnects, so that its resources are released.
      *
-     * @return the same wait
+     * @return {@code wait}
      */
     public <T> CompletableFuture<T> whileConnected(CompletableFuture<T> wait, T otherwise) {
         parked.complete(null);
@@ -207,7 +205,7 @@ public final class Request {
         return body;
     }
 
-    /** The body as a JSON value of this class. A marked secret outside the content of a file is refused. */
+    /** Parses the body as JSON. Refuses a marked secret outside the content of a file. */
     public <T> T json(Class<T> type) {
         FreeTextChecker.checkBody(body);
         return Json.read(body, type);

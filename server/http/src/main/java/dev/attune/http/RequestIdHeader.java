@@ -6,16 +6,18 @@ import dev.attune.model.RequestId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request id as text, for protocols that carry it in a header or metadata: {@code <client id in
- * hexadecimal>-<sequence>}. A repeat under the same id has one effect (G4).
+ * Parses the request id in a header or in gRPC metadata: {@code <client id in hexadecimal>-<sequence>}. A retry with
+ * the same id is idempotent (G4).
  */
 public final class RequestIdHeader {
-    /** The header's name; names of metadata are the same in lower case. */
+    /** The name of the header. gRPC metadata uses it in lower case. */
     public static final String NAME = "Attune-Request-Id";
 
     private RequestIdHeader() {}
 
-    /** The id; null for an absent or empty header; fails with {@code INVALID_ARGUMENT}. */
+    /**
+     * Returns the id, or null if the header is absent or empty. Fails with {@code INVALID_ARGUMENT} if it is malformed.
+     */
     public static @Nullable RequestId parse(@Nullable String text) {
         if (text == null || text.isEmpty()) return null;
         int dash = text.indexOf('-');

@@ -29,7 +29,7 @@ final class RequestRunner {
      */
     record Counted(Reply reply, Runnable release) {}
 
-    /** Fails only through its result. */
+    /** Never throws: a failure is reported through the returned future. */
     CompletableFuture<Counted> run(Request request) {
         RouteHandler handler = request.route().handler();
         RequestMemory memory = request.memory();

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A response body that one thread writes: it waits while more than a few chunks are on their way to the client. */
+/** A response body that one thread writes. Writes block while more than a few chunks are waiting for the client. */
 final class ResponseStream extends OutputStream {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseStream.class);
     private static final int CHUNK_BYTES = 64 << 10;
@@ -50,7 +50,7 @@ final class ResponseStream extends OutputStream {
                         out.flush();
                         response.end();
                     } catch (IOException | RuntimeException e) {
-                        // The download's boundary: a cut connection is the only sign left once the head was sent.
+                        // After the headers are sent, a reset is the only way to report a failure.
                         LOG.warn("event=download-failed reason=\"{}\"", e.getMessage());
                         response.reset();
                     } finally {

@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One call of the API. It cannot be made without a permission.
+ * One operation of the API. Every route must declare a permission.
  *
- * @param method upper case, for instance {@code GET}
- * @param path template such as {@code /api/v1/leases/{id}}; a last {@code {key*}} takes the rest of the path
- * @param operationId name in the OpenAPI document, unique
+ * @param method in upper case, such as {@code GET}
+ * @param path a template such as {@code /api/v1/leases/{id}}; a final {@code {key*}} matches the rest of the path
+ * @param operationId the unique name in the OpenAPI document
  * @param summary one line for the OpenAPI document
- * @param query allowed query parameters with a line about each; others are refused
- * @param verbs what the caller must be allowed to do to the file that the path names; empty when the permission decides
- * @param bodyBytesMax how many bytes of body are read; 0 for a call without body
+ * @param query the allowed query parameters with their descriptions; others are refused
+ * @param verbs the verbs that the caller needs on the file in the path; if empty, the permission decides
+ * @param bodyBytesMax the size limit of the body; 0 if the route takes none
  */
 public record Route(
         String method,
@@ -30,10 +30,10 @@ public record Route(
         int bodyBytesMax,
         RouteHandler handler,
         RouteContract contract) {
-    /** Body limit of a route that takes one, unless it says otherwise. */
+    /** The default body limit of a route that takes a body. */
     public static final int BODY_BYTES_MAX = 1 << 20;
 
-    /** What no route may exceed. */
+    /** The highest body limit that a route may set. */
     public static final int BODY_BYTES_CAP = 8 << 20;
 
     public Route {
@@ -90,19 +90,19 @@ public record Route(
         return ofAsync("DELETE", path, permission, operationId, handler);
     }
 
-    /** With this line in the OpenAPI document. */
+    /** Sets the summary in the OpenAPI document. */
     public Route summary(String line) {
         return new Route(method, path, permission, operationId, line, query, verbs, bodyBytesMax, handler, contract);
     }
 
-    /** Also takes the query parameter {@code name}. */
+    /** Declares a query parameter. */
     public Route query(String name, String about) {
         Map<String, String> more = new LinkedHashMap<>(query);
         more.put(name, about);
         return new Route(method, path, permission, operationId, summary, more, verbs, bodyBytesMax, handler, contract);
     }
 
-    /** Demands these verbs on what {@code {env}}, {@code {app}} and {@code {file}} of the path name. */
+    /** Requires these verbs on the file that {@code {env}}, {@code {app}} and {@code {file}} in the path identify. */
     public Route needs(Verb... all) {
         return new Route(
                 method, path, permission, operationId, summary, query, List.of(all), bodyBytesMax, handler, contract);

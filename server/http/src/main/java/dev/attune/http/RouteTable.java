@@ -16,14 +16,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every route of the server, each with its permission: what is not in here is not found. Filled by one thread before
- * the listener opens, read by all after.
+ * All routes of a listener, each with its permission. Filled by one thread before the listener opens, and read-only
+ * afterwards.
  */
 public final class RouteTable {
     private final List<Entry> entries = new ArrayList<>();
     private final Map<String, Route> byOperationId = new LinkedHashMap<>();
     private final Map<String, WebSocketRoute> webSockets = new TreeMap<>();
-    private final List<StreamingProtocol> guests = new ArrayList<>();
+    private final List<StreamingProtocol> streamingProtocols = new ArrayList<>();
     // The longest prefix first.
     private final List<Facade> facades = new ArrayList<>(List.of(Facade.api(Credential.BEARER)));
     private @Nullable Supplier<AttuneException> refusal;
@@ -44,20 +44,19 @@ public final class RouteTable {
         return this;
     }
 
-    /** Adds a WebSocket. */
     public RouteTable webSocket(WebSocketRoute route) {
         if (webSockets.putIfAbsent(route.path(), route) != null)
             throw new IllegalArgumentException("webSocket: " + route.path() + " twice");
         return this;
     }
 
-    /** Adds a protocol of its own, recognised by its requests' content type. */
-    public RouteTable guest(StreamingProtocol protocol) {
-        guests.add(protocol);
+    /** Adds a streaming protocol, which is selected by the content type of a request. */
+    public RouteTable addStreamingProtocol(StreamingProtocol protocol) {
+        streamingProtocols.add(protocol);
         return this;
     }
 
-    /** Has the requests below the facade's prefix read and refused in its way; it replaces one of the same prefix. */
+    /** Applies the facade to the requests below its prefix. Replaces a facade with the same prefix. */
     public RouteTable facade(Facade facade) {
         facades.removeIf(each -> each.prefix().equals(facade.prefix()));
         facades.add(facade);
@@ -86,31 +85,30 @@ public final class RouteTable {
         return cors;
     }
 
-    /** The facade that answers for a path. */
+    /** Returns the facade with the longest prefix that matches the path. */
     Facade facadeOf(@Nullable String path) {
         for (Facade each : facades) if (path != null && path.startsWith(each.prefix())) return each;
         return facades.get(facades.size() - 1);
     }
 
-    /** Has whatever no route takes refused for this reason, instead of as unknown. */
+    /** Refuses requests that match no route with this error, instead of 404. */
     public RouteTable refuseOthers(Supplier<AttuneException> reason) {
         refusal = reason;
         return this;
     }
 
-    /** Why what no route takes is refused; empty when it is just unknown. */
+    /** Returns the error for requests that match no route, or empty for the default. */
     Optional<AttuneException> refusal() {
         return refusal == null ? Optional.empty() : Optional.of(refusal.get());
     }
 
-    /** Every protocol beside the API's own. */
-    public List<StreamingProtocol> guests() {
-        return List.copyOf(guests);
+    public List<StreamingProtocol> streamingProtocols() {
+        return List.copyOf(streamingProtocols);
     }
 
-    /** The protocol that requests with this content type belong to; null for the API's own. */
-    @Nullable StreamingProtocol guestFor(@Nullable String contentType) {
-        for (StreamingProtocol each : guests) if (each.takes(contentType)) return each;
+    /** Returns the streaming protocol for this content type, or null for an ordinary request. */
+    @Nullable StreamingProtocol findStreamingProtocol(@Nullable String contentType) {
+        for (StreamingProtocol each : streamingProtocols) if (each.takes(contentType)) return each;
         return null;
     }
 
@@ -119,7 +117,6 @@ public final class RouteTable {
         return List.copyOf(byOperationId.values());
     }
 
-    /** Every WebSocket mount. */
     public Collection<WebSocketRoute> webSockets() {
         return List.copyOf(webSockets.values());
     }
@@ -128,7 +125,7 @@ public final class RouteTable {
         return Optional.ofNullable(webSockets.get(path));
     }
 
-    /** The route for a method and an undecoded, checked path. {@code HEAD} is asked of what {@code GET} answers. */
+    /** Finds the route for a method and an undecoded, validated path. {@code HEAD} uses the route of {@code GET}. */
     Resolution resolve(String method, List<String> path) {
         String wanted = method.equals("HEAD") ? "GET" : method;
         Set<String> methods = new TreeSet<>();
@@ -144,18 +141,18 @@ public final class RouteTable {
     }
 
     /**
-     * What a path leads to.
+     * The result of a route lookup.
      *
-     * @param route null when nothing does
-     * @param methods which others would have led somewhere; empty when none would, or when there is a route
+     * @param route null if no route matches
+     * @param methods the methods that the path supports; empty if a route matches or the path is unknown
      */
     record Resolution(@Nullable Route route, Map<String, String> parameters, Set<String> methods) {}
 
     /**
-     * A WebSocket mount and what it demands.
+     * A WebSocket endpoint and its permission.
      *
-     * @param path fixed, without parameters
-     * @param subprotocols of which a client must offer one; it is answered with the first of its own that is here
+     * @param path a literal path without parameters
+     * @param subprotocols the client must offer one of these; its first supported one is selected
      */
     public record WebSocketRoute(
             String path,

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Failures as {@code google.rpc.Status}, the message in which protocols built on protobuf tell them. */
+/** Encodes failures as {@code google.rpc.Status}, the error message of protocols that are built on protobuf. */
 public final class RpcStatus {
     private static final int CODE_FIELD = 1;
     private static final int MESSAGE_FIELD = 2;
@@ -16,8 +16,8 @@ public final class RpcStatus {
     private RpcStatus() {}
 
     /**
-     * The number for a code. An outcome that is not known is UNKNOWN and never UNAVAILABLE, because clients repeat the
-     * latter by themselves.
+     * Returns the gRPC status code. An unknown outcome is UNKNOWN and never UNAVAILABLE, which clients retry
+     * automatically.
      */
     public static int number(ErrorCode code) {
         return switch (code) {
@@ -37,7 +37,7 @@ public final class RpcStatus {
         };
     }
 
-    /** The bytes of the message. */
+    /** Returns the serialized message. */
     public static byte[] bytes(int number, String message, @Nullable Any detail) {
         int size = CodedOutputStream.computeInt32Size(CODE_FIELD, number)
                 + CodedOutputStream.computeStringSize(MESSAGE_FIELD, message)

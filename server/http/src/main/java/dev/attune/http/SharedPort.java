@@ -29,14 +29,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A port whose connections are dealt out to all event loops: the library wants a server on each for that. */
+/** A port whose connections are distributed over all event loops. Vert.x needs one server per loop for that. */
 final class SharedPort {
 
     private static final long RENEWAL_SECONDS_MAX = 10;
-    // Servers that ask for a free port under the same number get the same one.
+    // Servers that request a random port with the same id share that port.
     private static final AtomicInteger FREE_PORTS = new AtomicInteger();
 
-    // The library would deal the connections of one address out to two listeners, instead of refusing the second.
+    // Vert.x would distribute the connections of one address between two listeners, instead of refusing the second.
     private static final Map<Binding, SharedPort> OPEN = new ConcurrentHashMap<>();
 
     private final List<Share> shares = new ArrayList<>();
@@ -90,7 +90,7 @@ final class SharedPort {
     void renewTls(KeyCertOptions keys) throws IOException {
         if (tls == null) return;
         try {
-            // The first holds the certificate for all.
+            // All servers share the certificate of the first.
             shares.get(0)
                     .server
                     .updateSSLOptions(tls.copy().setKeyCertOptions(keys), true)

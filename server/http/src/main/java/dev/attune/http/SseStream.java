@@ -50,12 +50,12 @@ public final class SseStream {
     }
 
     /**
-     * Sends an event, or returns false without sending when the buffer is full; then {@link #onRoom} tells when to go
-     * on. After the end everything is taken and dropped. An empty buffer takes an event of any size.
+     * Sends an event, or returns false if the buffer is full; {@link #onRoom} then reports when to try again. An empty
+     * buffer accepts an event of any size. A closed stream accepts and drops all events.
      *
-     * @param id what a client sends as {@code Last-Event-ID} to go on after this event; empty for none
-     * @param event its type; empty for none
-     * @param data its text, may have several lines
+     * @param id the value that a client sends as {@code Last-Event-ID} to resume after this event; empty for none
+     * @param event the event type; empty for none
+     * @param data the text, which may have several lines
      */
     public boolean offer(String id, String event, String data) {
         return offer(id, event, Bytes.utf8(data));
@@ -65,7 +65,7 @@ public final class SseStream {
     public boolean hasRoom(long bytes) {
         if (closed.get() || fits(bytes)) return true;
         refused.set(true);
-        // Room may have come back before the mark was set; then nobody would call onRoom.
+        // The buffer may have drained before the flag was set, and then onRoom would never be called.
         return fits(bytes);
     }
 
@@ -78,7 +78,7 @@ public final class SseStream {
         if (refused.compareAndSet(true, false)) onRoom.run();
     }
 
-    /** The same for UTF-8 data. */
+    /** Offers an event with UTF-8 data. */
     public boolean offer(String id, String event, Bytes data) {
         byte[] bytes = data.unsafeArray();
         // Streams that send the same array share its memory.
@@ -139,12 +139,14 @@ public final class SseStream {
         ended();
     }
 
-    /** The client is gone. */
+    /** Handles a disconnect of the client. */
     void gone() {
         if (closed.compareAndSet(false, true)) ended();
     }
 
-    /** Sets what the listener does, once, when the stream has ended; before anybody else has the stream. */
+    /**
+     * Sets the HTTP listener's own callback, which runs once when the stream ends. Call this before sharing the stream.
+     */
     void onEnd(Runnable listener) {
         onEnd = listener;
     }

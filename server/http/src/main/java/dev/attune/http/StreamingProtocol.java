@@ -6,20 +6,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A protocol whose calls are more than a request and a reply, such as gRPC. Its callers show who they are as the
- * {@link Facade} of their path says, before it sees them; what each of its calls demands it asks the authoriser. Called
- * on the connection's loop with a paused request; must not block.
+ * A protocol with streaming calls, such as gRPC. The {@link Facade} of the path authenticates the caller first, and the
+ * protocol checks the permission of each call. Called on the connection's event loop with a paused request; must not
+ * block.
  */
 public interface StreamingProtocol {
-    /** Whether requests with this content type are its own. */
+    /** Returns whether this protocol handles requests with this content type. */
     boolean takes(@Nullable String contentType);
 
-    /** Answers a request of this caller, who may be anonymous. */
+    /** Handles a request. The caller may be anonymous. */
     void handle(HttpServerRequest raw, Principal caller);
 
-    /** Tells a caller why there is no answer. */
+    /** Sends an error response. */
     void refuse(HttpServerRequest raw, Throwable failure);
 
-    /** What it serves, as its protocol names it, for tests that must cover all. */
+    /** Returns the names of its calls, for tests that must cover all of them. */
     Set<String> calls();
 }

@@ -82,7 +82,7 @@ final class HttpListenerTest {
     void unprovenConnectionsOfOneAddress_areBounded() throws Exception {
         table.add(Route.getAsync(
                 "/open", Permission.PUBLIC, "open", request -> Reply.empty(204).now()));
-        int port = listener.listen(HttpOptions.loopback(0).withUnprovenPerAddressMax(3))
+        int port = listener.listen(HttpOptions.loopback(0).withUnauthenticatedPerAddressMax(3))
                 .join();
         List<Socket> sockets = new ArrayList<>();
         try {
@@ -115,7 +115,7 @@ final class HttpListenerTest {
         assertThat(limiter.opened(new ConnectionLimiter.Peer("a", 1))).isTrue();
         assertThat(limiter.opened(new ConnectionLimiter.Peer("a", 2))).isFalse();
 
-        limiter.proven(new ConnectionLimiter.Peer("a", 1));
+        limiter.markAuthenticated(new ConnectionLimiter.Peer("a", 1));
         assertThat(limiter.opened(new ConnectionLimiter.Peer("a", 3))).isTrue();
 
         limiter.closed(new ConnectionLimiter.Peer("a", 2));
@@ -128,7 +128,7 @@ final class HttpListenerTest {
                 .header("Client", request.address())
                 .now()));
         int port = listener.listen(HttpOptions.loopback(0)
-                        .withUnprovenPerAddressMax(1)
+                        .withUnauthenticatedPerAddressMax(1)
                         .withProxies(TrustedProxies.parse(List.of("127.0.0.0/8"))))
                 .join();
 

@@ -23,7 +23,7 @@ final class LiveStreamsTest {
         open("a", 0, 5);
         open("b", 0, 5);
 
-        streams.cutToken("a", 6);
+        streams.closeForToken("a", 6);
 
         assertThat(closed).containsExactly("a");
     }
@@ -34,20 +34,20 @@ final class LiveStreamsTest {
         open("other", 0, 5, "staff");
         open("fresh", 0, 7, "team");
 
-        streams.cutGroup("team", 7);
+        streams.closeForGroup("team", 7);
 
         assertThat(closed).containsExactly("old");
     }
 
     @Test
     void streamThatArrivesAfterItsRightsEnded_isCutAtTheNextTurn() {
-        streams.cutToken("a", 6);
-        streams.cutGroup("team", 7);
+        streams.closeForToken("a", 6);
+        streams.closeForGroup("team", 7);
         open("a", 0, 5);
         open("b", 0, 6, "team");
         open("c", 0, 7, "team");
 
-        streams.cutEnded(0);
+        streams.closeExpired(0);
 
         assertThat(closed).containsExactlyInAnyOrder("a", "b");
     }
@@ -57,7 +57,7 @@ final class LiveStreamsTest {
         open("soon", 1_000, 5);
         open("later", 2_000, 5);
 
-        streams.cutEnded(1_000);
+        streams.closeExpired(1_000);
 
         assertThat(closed).containsExactly("soon");
         assertThat(streams.count()).isEqualTo(1);

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One call: what it may send back, and how it ends. Callable from any thread; sends of one thread keep their order. */
+/** The response side of one gRPC call. Thread-safe; the messages of one thread keep their order. */
 public final class GrpcCall implements ServerCall {
-    /** While more than this waits for the client, {@link #hasRoom} says no. */
+    /** {@link #hasRoom} returns false while this much is queued for the client. */
     static final long WAITING_BYTES_MAX = 1 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
@@ -43,29 +43,29 @@ public final class GrpcCall implements ServerCall {
     private final HttpServerRequest raw;
     private final Principal principal;
     private final Function<Throwable, Map<String, String>> failures;
-    private final Runnable hurry;
+    private final Runnable flush;
     private final MemoryPool memory;
     private final Reservation requestMemory;
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicBoolean over = new AtomicBoolean();
-    private final AtomicBoolean spoke = new AtomicBoolean();
+    private final AtomicBoolean sentRecently = new AtomicBoolean();
     private final StalledClientMonitor stalls;
     private volatile Runnable onRoom = () -> {};
     private volatile CompletableFuture<?> work = CompletableFuture.completedFuture(null);
     // One instance, so that the call waits in the pool only once.
     private final Runnable wake = this::resume;
 
-    /** @param hurry is called for a message that has none before it, which may go out at once */
+    /** @param flush called when a message is the only one queued, so that it can be flushed immediately */
     GrpcCall(
             HttpServerRequest raw,
             Principal principal,
             Function<Throwable, Map<String, String>> failures,
-            Runnable hurry,
+            Runnable flush,
             MemoryPool memory,
             Reservation requestMemory) {
         this.requestMemory = requestMemory;
         this.memory = memory;
-        this.hurry = hurry;
+        this.flush = flush;
         this.raw = raw;
         this.stalls = StalledClientMonitor.forResponse(memory, raw, waiting::get);
         this.principal = principal;
@@ -77,7 +77,7 @@ public final class GrpcCall implements ServerCall {
         return principal;
     }
 
-    /** The connection that it came on, which other calls may share. */
+    /** Returns the connection, which other calls may share. */
     public HttpConnection connection() {
         return raw.connection();
     }
@@ -92,7 +92,7 @@ public final class GrpcCall implements ServerCall {
         return raw.getHeader(name);
     }
 
-    /** The id under which a repeat of this call has no second effect; null without one. */
+    /** Returns the id that makes a retry of this call idempotent, or null. */
     public @Nullable RequestId requestId() {
         return RequestIdHeader.parse(raw.getHeader(RequestIdHeader.NAME));
     }
@@ -120,7 +120,7 @@ public final class GrpcCall implements ServerCall {
             return;
         }
         boolean alone = waiting.getAndAdd(framed.length) == 0;
-        spoke.set(true);
+        sentRecently.set(true);
         Future<Void> written;
         try {
             written = raw.response().write(BufferInternal.buffer(Unpooled.wrappedBuffer(framed)));
@@ -134,7 +134,7 @@ public final class GrpcCall implements ServerCall {
             long left = waiting.addAndGet(-framed.length);
             if (left < WAITING_BYTES_MAX / 2) resume();
         });
-        if (alone) hurry.run();
+        if (alone) flush.run();
         stalls.start();
     }
 
@@ -159,9 +159,9 @@ public final class GrpcCall implements ServerCall {
         work = pending;
     }
 
-    /** Whether anything was sent since this was asked last. */
-    boolean spokeSince() {
-        return spoke.getAndSet(false);
+    /** Returns whether anything was sent since the previous call of this method. */
+    boolean takeSentFlag() {
+        return sentRecently.getAndSet(false);
     }
 
     @Override
@@ -198,7 +198,7 @@ public final class GrpcCall implements ServerCall {
         end(failures.apply(cause));
     }
 
-    /** The client is gone, or has cancelled. */
+    /** Handles a disconnect or a cancellation by the client. */
     void abandoned() {
         over.set(true);
         memory.cancelWait(wake);
@@ -213,7 +213,7 @@ public final class GrpcCall implements ServerCall {
         if (over.compareAndSet(false, true)) end(raw, trailers);
     }
 
-    /** Ends a request, with trailers alone when nothing was sent before. */
+    /** Ends a call. If nothing was sent yet, the response has only trailers. */
     static void end(HttpServerRequest raw, Map<String, String> trailers) {
         HttpServerResponse response = raw.response();
         if (response.ended() || response.closed()) return;
@@ -224,7 +224,7 @@ public final class GrpcCall implements ServerCall {
             trailers.forEach(response::putHeader);
         }
         response.end().onComplete(done -> {
-            // Whatever the client would still send is not read.
+            // Stops the client from sending more.
             if (!raw.isEnded()) response.reset(0).onFailure(gone -> {});
         });
     }

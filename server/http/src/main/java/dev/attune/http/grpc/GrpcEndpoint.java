@@ -24,10 +24,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** gRPC among the requests of a port: those over HTTP/2 whose content type says so. */
+/** Serves gRPC on a shared port: the HTTP/2 requests with a gRPC content type. */
 public final class GrpcEndpoint implements StreamingProtocol {
     private static final String CONTENT_TYPE = "application/grpc";
-    private static final long QUESTION_MILLIS_MAX = 30_000;
+    private static final long REQUEST_MILLIS_MAX = 30_000;
     private static final int WRITES_GATHERED_MAX = 256;
     // A message, its parsed form and the command that is made of it.
     private static final int MESSAGE_WEIGHT = 4;
@@ -40,20 +40,20 @@ public final class GrpcEndpoint implements StreamingProtocol {
     private final Map<String, GrpcMethod> methods = new HashMap<>();
 
     /**
-     * @param pace how long a stream may be quiet before a sign of life is sent on it
-     * @param messageBytesMax the longest message that a client may send
-     * @param failures the trailers that tell a failure
+     * @param timeouts supplies the heartbeat interval of idle streams
+     * @param messageBytesMax the size limit of a client's message
+     * @param failures converts a failure to trailers
      */
     public GrpcEndpoint(
             Vertx vertx,
             LiveStreams streams,
-            HttpTimeouts pace,
+            HttpTimeouts timeouts,
             int messageBytesMax,
             Function<Throwable, Map<String, String>> failures,
             Collection<GrpcMethod> methods) {
         this.vertx = vertx;
         this.streams = streams;
-        this.heartbeatMillis = pace.heartbeat().toMillis();
+        this.heartbeatMillis = timeouts.heartbeat().toMillis();
         this.messageBytesMax = messageBytesMax;
         this.failures = failures;
         for (GrpcMethod each : methods)
@@ -94,12 +94,15 @@ public final class GrpcEndpoint implements StreamingProtocol {
         }
         caller.require(method.permission());
         ChannelHandlerContext gathered = gatherWrites(raw.connection());
-        // A stream's message has no trailers to wait for, and would wait for those of all other streams of the loop.
-        Runnable hurry = method.streams() ? gathered::flush : () -> {};
-        new Exchange(raw, method, caller, hurry).start();
+        // A streamed message has no trailers to wait for. Unflushed, it would wait for all other streams of the loop.
+        Runnable flush = method.streams() ? gathered::flush : () -> {};
+        new Exchange(raw, method, caller, flush).start();
     }
 
-    /** Otherwise head, message and trailers of each answer are packets of their own, for each of which the client wakes. */
+    /**
+     * Consolidates flushes. Otherwise the headers, message and trailers of a response are separate packets, and each
+     * wakes the client.
+     */
     private static ChannelHandlerContext gatherWrites(HttpConnection connection) {
         ChannelPipeline pipeline = ((ConnectionBase) connection).channel().pipeline();
         if (pipeline.get(FlushConsolidationHandler.class) == null)
@@ -107,7 +110,7 @@ public final class GrpcEndpoint implements StreamingProtocol {
         return pipeline.context(FlushConsolidationHandler.class);
     }
 
-    /** One call under way; everything here happens on its connection's loop. */
+    /** One call in progress. Used only on its connection's event loop. */
     private final class Exchange {
         private final HttpServerRequest raw;
         private final GrpcMethod method;
@@ -118,11 +121,11 @@ public final class GrpcEndpoint implements StreamingProtocol {
         private final GrpcMethod.Inbound inbound;
         private Runnable release = () -> {};
 
-        Exchange(HttpServerRequest raw, GrpcMethod method, Principal caller, Runnable hurry) {
+        Exchange(HttpServerRequest raw, GrpcMethod method, Principal caller, Runnable flush) {
             this.raw = raw;
             this.method = method;
             this.call =
-                    new GrpcCall(raw, caller, failures, hurry, streams.memory().responses(), held);
+                    new GrpcCall(raw, caller, failures, flush, streams.memory().responses(), held);
             this.inbound = method.start().apply(call);
         }
 
@@ -132,29 +135,29 @@ public final class GrpcEndpoint implements StreamingProtocol {
             raw.response().endHandler(done -> over());
             raw.response().exceptionHandler(gone -> over());
             raw.exceptionHandler(gone -> over());
-            release = method.streams() ? stayAlive() : boundTime();
+            release = method.streams() ? startHeartbeat() : startRequestTimeout();
             raw.handler(this::bytes);
             raw.endHandler(end -> guarded(this::halfClosed));
             raw.resume();
         }
 
-        /** A sender that trickles would hold the call for ever. */
-        private Runnable boundTime() {
+        /** Starts the timeout for receiving the request, so that a slow client cannot hold the call forever. */
+        private Runnable startRequestTimeout() {
             long timer = vertx.setTimer(
-                    QUESTION_MILLIS_MAX,
+                    REQUEST_MILLIS_MAX,
                     late -> call.fail(new AttuneException(ErrorCode.DEADLINE_EXCEEDED, "the message did not arrive")));
             return () -> vertx.cancelTimer(timer);
         }
 
         /**
-         * A stream may be quiet for long: the connection is pinged, and given up when no answer comes. Pings are
-         * between neighbours, so proxies need a message besides.
+         * Pings the connection of a stream, and closes it if no response comes. Pings do not pass through proxies, so
+         * an idle stream also gets a message.
          */
-        private Runnable stayAlive() {
+        private Runnable startHeartbeat() {
             HttpConnection connection = raw.connection();
             AtomicBoolean answered = new AtomicBoolean(true);
             long timer = vertx.setPeriodic(heartbeatMillis, tick -> {
-                if (!call.spokeSince()) inbound.quiet();
+                if (!call.takeSentFlag()) inbound.onIdle();
                 if (!answered.getAndSet(false)) connection.close();
                 else connection.ping(Buffer.buffer(new byte[8])).onSuccess(pong -> answered.set(true));
             });
@@ -191,7 +194,7 @@ public final class GrpcEndpoint implements StreamingProtocol {
             try {
                 step.run();
             } catch (RuntimeException e) {
-                // The call's boundary: what a message provokes is this call's answer and nobody else's.
+                // A bad message must fail only its own call.
                 call.fail(e);
             }
         }

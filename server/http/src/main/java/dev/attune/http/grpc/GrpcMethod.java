@@ -11,28 +11,32 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * One method of a service. It cannot be made without a permission.
+ * One method of a gRPC service. Every method must declare a permission.
  *
  * @param path {@code /package.Service/Method}
- * @param streams whether the client may send any number of messages for as long as it likes
- * @param start called on the connection's loop once the caller is authorised
+ * @param streams whether the client may send any number of messages, without a timeout
+ * @param start called on the connection's event loop after authorization
  */
 public record GrpcMethod(String path, Permission permission, boolean streams, Function<GrpcCall, Inbound> start) {
-    /** What the client sends; called on the connection's loop, so it must not block. A failure ends the call. */
+    /**
+     * Receives the client's messages on the connection's event loop, so it must not block. An exception ends the call.
+     */
     public interface Inbound {
         void message(byte[] bytes);
 
-        /** The client sends nothing more. */
+        /** Called when the client has finished sending. */
         void complete();
 
-        /** Nothing was sent for a while: what can say something does, since proxies cut what is quiet. */
-        default void quiet() {}
+        /**
+         * Called when the stream is idle. Send a message if the protocol allows it, because proxies close idle streams.
+         */
+        default void onIdle() {}
 
-        /** The call is over, for whatever reason; called once and last. */
+        /** Called once and last, when the call has ended for any reason. */
         default void over() {}
     }
 
-    /** A method with one question and one answer. */
+    /** Returns a method with one request and one response. */
     public static <Q extends Message, R extends MessageLite> GrpcMethod unary(
             String path,
             Permission permission,

@@ -15,24 +15,22 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** How a call ended, as gRPC's trailers say it. */
+/** Builds the gRPC trailers that report how a call ended. */
 public final class GrpcStatus {
     static final int UNIMPLEMENTED = 12;
     private static final int MESSAGE_LENGTH_MAX = 1024;
 
     private GrpcStatus() {}
 
-    /** The trailers of a call that was carried out. */
     static Map<String, String> ok() {
         return Map.of("grpc-status", "0");
     }
 
-    /** The trailers of a call that nothing serves. */
     static Map<String, String> unimplemented(String message) {
         return of(UNIMPLEMENTED, message);
     }
 
-    /** The trailers of a call that ended with this number. */
+    /** Returns the trailers with this status code and message. */
     public static Map<String, String> of(int number, String message) {
         Map<String, String> trailers = new LinkedHashMap<>();
         trailers.put("grpc-status", Integer.toString(number));
@@ -48,7 +46,7 @@ public final class GrpcStatus {
         return trailers;
     }
 
-    /** The trailers of a failure; one that is not ours says nothing about the inside. */
+    /** Returns the trailers for a failure. An unexpected exception reveals no internal details. */
     public static Map<String, String> of(Throwable failure) {
         Throwable cause = Problems.unwrap(failure);
         ErrorCode code = cause instanceof AttuneException known ? known.code() : ErrorCode.INTERNAL;
@@ -65,7 +63,7 @@ public final class GrpcStatus {
         return trailers;
     }
 
-    /** {@code attune.v1.Problem}, which every service of ours tells beside the status. */
+    /** Returns the {@code attune.v1.Problem} that Attune's own services send as a detail of the status. */
     private static Any problem(ErrorCode code) {
         ByteString.Output bytes = ByteString.newOutput();
         try {
@@ -83,7 +81,7 @@ public final class GrpcStatus {
                 .build();
     }
 
-    /** {@code google.rpc.Status} with one detail, in the alphabet of binary headers. */
+    /** Returns a {@code google.rpc.Status} with one detail, in the Base64 of binary headers. */
     private static String details(int number, String message, Any problem) {
         return Base64.getEncoder().withoutPadding().encodeToString(RpcStatus.bytes(number, message, problem));
     }

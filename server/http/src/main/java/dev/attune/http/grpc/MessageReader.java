@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Cuts the bytes of one call into messages: a compression mark, four bytes of length, the message. A length over the
- * limit is refused before memory is taken for it. For one thread.
+ * Splits the bytes of a call into messages, each with a compression flag and a four-byte length. A length above the
+ * limit is refused before memory is allocated. Not thread-safe.
  */
 final class MessageReader {
     private static final int PREFIX_LENGTH = 5;
@@ -26,7 +26,7 @@ final class MessageReader {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes the next bytes and hands on every message that they complete. */
+    /** Consumes the next bytes, and passes on every message that they complete. */
     void read(byte[] bytes, Consumer<byte[]> onMessage) {
         int at = 0;
         while (at < bytes.length || (inMessage && size == message.length)) {
@@ -65,7 +65,7 @@ final class MessageReader {
         inMessage = true;
     }
 
-    /** Whether the bytes so far end with a whole message. */
+    /** Returns whether the bytes so far end at a message boundary. */
     boolean isWhole() {
         return !inMessage && prefixSize == 0;
     }

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** How long something took, each time since the start. Safe for all threads; recording allocates nothing. */
+/** A cumulative histogram of durations. Thread-safe; recording allocates nothing. */
 public final class Histogram {
     private static final long[] BOUNDS_MICROS = {
         250,

@@ -4,7 +4,7 @@ package dev.attune.http.metrics;
 public final class MetricsText {
     private final StringBuilder out = new StringBuilder(16 << 10);
 
-    /** @param value a word of ours, never one that a caller chose: their number must be bounded */
+    /** @param value never a value that a client chose, because the cardinality must be bounded */
     public static String label(String name, Object value) {
         return name + "=\"" + value + '"';
     }

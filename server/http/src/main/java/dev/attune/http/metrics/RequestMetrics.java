@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** Time and failures of the requests over HTTP, for each route that was called. Safe for all threads. */
+/** The latency and failures of HTTP requests, for each route that was called. Thread-safe. */
 public final class RequestMetrics {
     private final Map<String, Meters> byRoute = new ConcurrentHashMap<>();
 

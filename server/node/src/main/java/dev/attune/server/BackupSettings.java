@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of the backups that a node makes by itself. */
+/** The options for scheduled backups. */
 final class BackupSettings {
     @Option(
             names = "--backup-dir",

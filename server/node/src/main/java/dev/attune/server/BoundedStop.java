@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/** Closes something that may fail or never return, and says which of the two it did. */
+/** Runs a shutdown that may fail or hang, and reports the outcome. */
 final class BoundedStop {
     private BoundedStop() {}
 
-    /** Empty when it ended well; otherwise the failure, which for one that still runs tells where each thread is. */
+    /** Returns the failure, or empty on success. The message of a timeout contains a thread dump. */
     static Optional<Throwable> run(Runnable stop, Duration atMost) {
         FutureTask<Boolean> stopping = new FutureTask<>(stop, true);
         Thread thread = new Thread(stopping, "attune-stop");

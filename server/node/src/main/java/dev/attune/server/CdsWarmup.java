@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.concurrent.TimeoutException;
 
-/** Does once what every server does soon after its start, so that the class-data archive holds those classes. */
+/** Runs the first operations of a typical server once, so that the CDS archive contains their classes. */
 final class CdsWarmup {
     private CdsWarmup() {}
 

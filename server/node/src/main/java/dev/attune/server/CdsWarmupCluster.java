@@ -21,7 +21,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Three nodes that lose their leader, for {@link CdsWarmup}: a real election would else load its classes from jars. */
+/**
+ * Runs a failover of three nodes for {@link CdsWarmup}, so that a real election need not load its classes from jars.
+ */
 final class CdsWarmupCluster {
     private static final int SIZE = 3;
     private static final long WAIT_SECONDS = 10;
@@ -39,7 +41,7 @@ final class CdsWarmupCluster {
             nodes.sort(Comparator.comparing(each -> each.core().status().isLeader()));
             CdsWarmupSession.run(nodes.get(0).apiPort(), token);
             try (AttuneNode leader = nodes.remove(SIZE - 1)) {
-                // So that it names no successor.
+                // Closing the core first prevents a leadership transfer.
                 leader.core().close();
             }
             for (AttuneNode each : nodes) CdsWarmup.write(each, token);

@@ -22,9 +22,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** What programs do over the SDK's sessions, for {@link CdsWarmup}. */
+/** Makes typical SDK calls over a session, for {@link CdsWarmup}. */
 final class CdsWarmupSession {
-    // From Java 25 on the archive keeps what the compiler learnt, too.
+    // From Java 25, the archive also stores JIT profiles.
     private static final int ROUNDS = Runtime.version().feature() >= 25 ? 500 : 1;
     private static final long WAIT_SECONDS = 10;
     private static final Bytes KEY = Bytes.utf8("train");

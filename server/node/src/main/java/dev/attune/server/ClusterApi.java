@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
-/** The API of the running cluster that {@code --join} names, as an administrator. Blocks. */
+/** An administrator's client for the running cluster that {@code --join} names. Calls block. */
 final class ClusterApi {
     private final Duration timeout;
     private final List<String> nodes;
@@ -39,14 +39,14 @@ final class ClusterApi {
     private final HttpClient client;
 
     /**
-     * @param nodes {@code http://host:port} or {@code https://host:port} of some of its nodes, at least one
-     * @param trust whose certificates are accepted; empty for those that the JDK trusts
+     * @param nodes {@code http://host:port} or {@code https://host:port} of at least one node
+     * @param trust the trusted certificates; empty for the JDK's trust store
      */
     ClusterApi(List<String> nodes, Optional<SSLContext> trust, String token) {
         this(nodes, trust, token, Duration.ofSeconds(10));
     }
 
-    /** @param timeout for the head of an answer, and as much again for the rest */
+    /** @param timeout for the response headers; the whole response may take twice as long */
     ClusterApi(List<String> nodes, Optional<SSLContext> trust, String token, Duration timeout) {
         this.timeout = timeout;
         this.nodes = List.copyOf(nodes);
@@ -62,7 +62,7 @@ final class ClusterApi {
     }
 
     /**
-     * Asks one node after the other until one can tell. Its refusal is thrown with its own code.
+     * Tries the nodes in order until one is available. An error response is thrown with its own code.
      *
      * @param path below {@code /api/v1/cluster}
      */
@@ -89,7 +89,7 @@ final class ClusterApi {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while joining", e);
         } catch (IOException e) {
-            throw new AttuneException(ErrorCode.UNAVAILABLE, "--join: " + words(node, e));
+            throw new AttuneException(ErrorCode.UNAVAILABLE, "--join: " + describeFailure(node, e));
         }
         JsonNode answer = answer(node, response);
         if (response.statusCode() == 200) return answer;
@@ -104,7 +104,7 @@ final class ClusterApi {
                         + Objects.requireNonNullElse(problem.detail(), "status " + response.statusCode()));
     }
 
-    /** A request's own time limit ends with the head of its answer. */
+    /** Limits the time for the whole response, because the request's own timeout covers only the headers. */
     private HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
         CompletableFuture<HttpResponse<byte[]>> answer =
                 client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
@@ -131,8 +131,8 @@ final class ClusterApi {
                 "--join: " + base + " is not a node of Attune (expected: the --listen address of a running node)");
     }
 
-    /** What a failure without an answer means, and what to do; the library's own messages say neither. */
-    private static String words(String base, IOException failure) {
+    /** Explains a connection failure and what to do about it, which the JDK's messages do not. */
+    private static String describeFailure(String base, IOException failure) {
         if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException)
             return "no node answers at " + base + " (expected: the --listen address of a running node)";
         if (failure instanceof SSLException)

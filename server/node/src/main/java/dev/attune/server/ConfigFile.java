@@ -18,7 +18,7 @@ final class ConfigFile implements IDefaultValueProvider {
     private final @Nullable String otherwise;
     private @Nullable Properties properties;
 
-    /** With a file for when the command line names none. */
+    /** @param otherwise the file to read if the command line names none */
     ConfigFile(@Nullable String otherwise) {
         this.otherwise = otherwise;
     }
@@ -53,7 +53,9 @@ final class ConfigFile implements IDefaultValueProvider {
         return read;
     }
 
-    /** Quotes were once taken for a part of the name; an empty folder beside the data would be a new cluster. */
+    /**
+     * Earlier versions treated quotes as part of the name. Starting in an empty directory would create a new cluster.
+     */
     private static void requireNotQuoted(@Nullable String directory) throws IOException {
         if (directory == null || directory.isEmpty() || Files.exists(Path.of(directory))) return;
         for (String quote : new String[] {"\"", "'"}) {

@@ -12,7 +12,7 @@ final class EnvironmentOptions implements IDefaultValueProvider {
     private final Map<String, String> environment;
     private final IDefaultValueProvider next;
 
-    /** Asks {@code next} for what the environment does not have. */
+    /** @param next supplies the values that the environment lacks */
     EnvironmentOptions(Map<String, String> environment, IDefaultValueProvider next) {
         this.environment = environment;
         this.next = next;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One {@code --facade NAME[=HOST:PORT][,key=value…]}. Beside the settings of its protocol every facade takes
- * {@code anonymous=FILE}, {@code tls} and {@code plain}.
+ * One {@code --facade NAME[=HOST:PORT][,key=value…]}. In addition to the settings of its protocol, every compatibility
+ * API takes {@code anonymous=FILE}, {@code tls} and {@code plain}.
  */
 final class FacadeSetting {
     private static final Logger LOG = LoggerFactory.getLogger(FacadeSetting.class);

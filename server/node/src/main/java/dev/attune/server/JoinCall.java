@@ -15,19 +15,19 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks a running cluster to take this node in as a learner, once, before its first start. */
+/** Adds this node to a running cluster as a learner, once, before its first start. */
 final class JoinCall {
     private JoinCall() {}
 
-    /** @param witness whether this node will vote and keep no data */
+    /** @param witness whether this node will vote and store no data */
     static NodeOptions.Joining join(ClusterApi cluster, Member self, boolean witness) throws IOException {
         var body = new AddMemberRequest(self.id().value(), self.peerAddress(), self.apiAddress(), witness);
         try {
             return joining(cluster.call("POST", "/members", Json.write(body), ClusterInfo.class), false);
         } catch (AttuneException refused) {
             if (refused.code() != ErrorCode.ALREADY_EXISTS) throw refused;
-            // Who has the name and the address of a voter is that voter, whose disk was lost. Nothing is changed here:
-            // should the voter live, this node fails to take its port before it says anything to the others.
+            // A node with the name and address of a voter is that voter after a disk loss. Nothing is changed here: if
+            // the voter is still running, this node fails to bind its port before it contacts the others.
             ClusterInfo status = cluster.call("GET", "");
             boolean same = ClusterApi.findMember(status, self.id())
                     .filter(known -> self.peerAddress().equals(known.peerAddress())

@@ -8,8 +8,8 @@ import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 
 /**
- * Lets each warning of the Raft library through once a minute. While a member is down the library repeats itself several
- * times a second, with other numbers in the same sentence, and buries everything else.
+ * Logs each warning of the Raft library at most once a minute. While a member is down, the library repeats the same
+ * message with different numbers several times a second, which buries everything else.
  */
 final class LibraryWarnings implements Filter {
     private static final String LIBRARY = "com.alipay.";

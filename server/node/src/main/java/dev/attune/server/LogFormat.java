@@ -14,18 +14,18 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** One event, one line: {@code time=… level=… logger=… message}, a stack trace escaped at its end; or the same as JSON. */
+/** Formats each event as one line: {@code time=… level=… logger=… message} with an escaped stack trace, or JSON. */
 final class LogFormat extends Formatter {
-    /** Held here, since a level set on a logger that nobody holds is forgotten with it. */
+    /** Strong references, because a logger that is garbage collected loses its level. */
     private static final Map<Logger, Level> LEVELS = Map.of(
-            // Libraries tell much that no operator acts on.
+            // Libraries log much that no operator acts on.
             Logger.getLogger("com.alipay.sofa.jraft"), Level.WARNING,
             Logger.getLogger("io.netty"), Level.WARNING,
             Logger.getLogger("io.vertx"), Level.WARNING,
             // Warns at each first start that there is no snapshot yet.
             Logger.getLogger("com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage"), Level.SEVERE,
-            // Warns of parsers generated into the Raft library. Of what peers send, only a snapshot's list of files
-            // reaches them.
+            // Warns about the Raft library's generated parsers. The only peer data that they parse is a snapshot's file
+            // list.
             Logger.getLogger("com.google.protobuf.GeneratedMessage"), Level.SEVERE);
 
     private static final Logger OURS = Logger.getLogger("dev.attune");
@@ -46,7 +46,7 @@ final class LogFormat extends Formatter {
         console.setFilter(new LibraryWarnings());
         root.addHandler(console);
         root.setLevel(Level.INFO);
-        // Only ours: what libraries tell at this level may hold headers and bodies.
+        // Only Attune's loggers, because the debug output of libraries may contain headers and bodies.
         OURS.setLevel(least);
         LEVELS.forEach(Logger::setLevel);
     }

@@ -27,16 +27,16 @@ final class NodeProcessLifecycle {
         });
     }
 
-    /** Ends the process, unless it is ending already: then the node's parts may fail one after the other. */
+    /** Halts the process, unless it is already stopping: components may fail during a shutdown. */
     void fatal(Throwable cause) {
         if (!stopping.get()) Runtime.getRuntime().halt(fatalExit);
     }
 
     /**
-     * Says what signals are for from now on. Those that come before find nothing to do.
+     * Sets the signal handlers. Signals that arrive earlier run neither of them.
      *
-     * @param stop called once when the process is asked to stop
-     * @param reread called at a hang-up, which asks a service to read its files again
+     * @param stop called once, when the process is asked to stop
+     * @param reread called on SIGHUP, to reload files
      */
     void follow(Runnable stop, Runnable reread) {
         close = stop;

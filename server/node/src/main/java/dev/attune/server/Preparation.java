@@ -18,7 +18,7 @@ final class Preparation {
         return preparation;
     }
 
-    /** To be called before the node starts: two threads that set up one library at once may wait for each other for ever. */
+    /** Call this before the node starts: two threads that initialize the same library can deadlock. */
     void await() throws InterruptedException {
         thread.join();
     }

@@ -3,7 +3,7 @@ package dev.attune.server;
 import java.security.Security;
 import java.util.Map;
 
-/** What a node's own process tells Java and its libraries before they start. */
+/** Sets defaults for the JVM and libraries in a node's process, before they start. */
 final class ProcessDefaults {
 
     private static final Map<String, String> LIBRARIES = Map.of(
@@ -20,13 +20,13 @@ final class ProcessDefaults {
             // Raft would retain up to 256 message buffers of up to 4 MiB on each thread.
             "jraft.max_collector_size_per_thread",
             "0",
-            // Only the address to listen at is ever looked up there, and a resolver of its own takes long to start.
+            // Vert.x resolves only the listen address, and its own resolver is slow to start.
             "vertx.disableDnsResolver",
             "true");
 
     private ProcessDefaults() {}
 
-    /** Leaves system properties that are set. */
+    /** Applies the defaults, without overriding system properties that are already set. */
     static void apply() {
         LIBRARIES.forEach(System.getProperties()::putIfAbsent);
         // A member may come back at another address, as every pod does, and Java would try the old one for half a

@@ -3,16 +3,13 @@ package dev.attune.server;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 
-/**
- * What the operating system tells the process. By itself a JVM ends at a hang-up, and ends with a failure's exit code
- * when it was asked to stop.
- */
+/** Handles operating system signals. By default, a JVM exits on SIGHUP, and exits with a non-zero code on SIGTERM. */
 final class ProcessSignals {
     private ProcessSignals() {}
 
     /**
-     * Has something done at a signal, on a thread of its own, instead of what the JVM does; false where that cannot be
-     * had.
+     * Replaces the JVM's handler of a signal with an action that runs on its own thread. Returns false if that is not
+     * possible.
      *
      * @param name without {@code SIG}
      */
@@ -22,7 +19,7 @@ final class ProcessSignals {
             return null;
         };
         try {
-            // By name, as the compiler warns of the class whatever it is used for.
+            // Uses reflection, because the compiler warns about any use of these classes.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> listener = Class.forName("sun.misc.SignalHandler");
             Object proxy = Proxy.newProxyInstance(listener.getClassLoader(), new Class<?>[] {listener}, handler);
@@ -30,7 +27,7 @@ final class ProcessSignals {
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
             return true;
         } catch (ReflectiveOperationException | RuntimeException e) {
-            // Another JVM, or a signal that somebody has taken.
+            // The JVM lacks these classes, or the signal is already in use.
             return false;
         }
     }

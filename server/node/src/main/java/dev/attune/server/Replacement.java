@@ -22,7 +22,7 @@ final class Replacement {
         this.self = self;
     }
 
-    /** Before the node joins: a mistyped name must not cost a member that works. */
+    /** Call this before the node joins, so that a mistyped name cannot remove a healthy member. */
     void check() throws IOException {
         if (dead.equals(self))
             throw refused(
@@ -34,7 +34,7 @@ final class Replacement {
         MemberReport member = members.get(dead.value());
         if (member != null && member.replica().version() != null)
             throw refused("it is running. Stop it first, or name the member that is gone; see attune cluster doctor");
-        // A node that has replaced it and lost its disk since is started by the same command.
+        // The same command must start a node that has already replaced the member and then lost its disk.
         if (member == null && !members.containsKey(self.value()))
             throw refused("the cluster has no such member; see attune cluster members");
     }

@@ -18,11 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Restores a data directory from a backup without starting a node; found by its name, so that the {@code attune}
- * command can offer it without depending on the server.
+ * Restores a data directory from a backup without starting a node. The {@code attune} command looks it up by name, so
+ * it need not depend on the server.
  */
 public final class RestoreTool implements ToolProvider {
-    /** What it is found by. */
     public static final String NAME = "attune-restore";
 
     private static final int EXIT_REFUSED = 2;

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
 public final class ServerMain implements Callable<Integer> {
     private static final int EXIT_REFUSED = 2;
     private static final int EXIT_FATAL = 3;
-    private static final long PATIENCE_SECONDS = 3;
+    private static final long PROGRESS_SECONDS = 3;
 
     @Mixin
     private ServerSettings settings = new ServerSettings();
@@ -83,17 +83,17 @@ public final class ServerMain implements Callable<Integer> {
 
     private ServerMain() {}
 
-    /** Exits 0 after a stop that was asked for, 2 for settings that are refused, 3 after a fatal error. */
+    /** Exits with code 0 after a requested stop, 2 for invalid settings, and 3 after a fatal error. */
     public static void main(String[] arguments) {
         ProcessDefaults.apply();
         CommandLine line = new CommandLine(new ServerMain());
         line.getCommandSpec().version("attune " + AttuneNode.VERSION);
-        // A training run is no node of anybody's cluster, whatever the environment says.
+        // A CDS training run must not join a real cluster, whatever the environment says.
         if (!List.of(arguments).contains("--train"))
             line.setDefaultValueProvider(new EnvironmentOptions(
                     System.getenv(), new ConfigFile(System.getenv(EnvironmentOptions.variable("--config")))));
         int code = line.execute(arguments);
-        // Threads of libraries may still run; what had to be closed is closed.
+        // Library threads may still be running, but everything that needs closing is closed.
         if (code != 0) Runtime.getRuntime().halt(code);
         System.exit(0);
     }
@@ -186,7 +186,7 @@ public final class ServerMain implements Callable<Integer> {
         boolean reported = false;
         while (true) {
             try {
-                node.ready().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                node.ready().get(PROGRESS_SECONDS, TimeUnit.SECONDS);
                 break;
             } catch (TimeoutException e) {
                 if (!reported) out.println("  waiting for a leader");
@@ -226,7 +226,7 @@ public final class ServerMain implements Callable<Integer> {
         String reported = "";
         while (true) {
             try {
-                node.ready().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                node.ready().get(PROGRESS_SECONDS, TimeUnit.SECONDS);
                 break;
             } catch (TimeoutException e) {
                 String reason = node.core()
@@ -245,7 +245,7 @@ public final class ServerMain implements Callable<Integer> {
         Instant ends = node.isAdministratorToken(token)
                 ? Files.getLastModifiedTime(token)
                         .toInstant()
-                        .plus(AttuneNode.firstTokenValid())
+                        .plus(AttuneNode.firstTokenLifetime())
                         .truncatedTo(ChronoUnit.MINUTES)
                 : Instant.MIN;
         if (ends.isAfter(Instant.now())) {
@@ -256,7 +256,7 @@ public final class ServerMain implements Callable<Integer> {
             out.println("  echo 'greeting=hello' | attune put prod/orders/application.properties --token-file " + token
                     + endpoint);
         } else {
-            out.println("ready. " + settings.whereTheTokenIs(node::isAdministratorToken));
+            out.println("ready. " + settings.describeTokenLocation(node::isAdministratorToken));
         }
         out.flush();
     }

@@ -244,7 +244,7 @@ final class ServerSettings {
                             + " see docs/migrate/clients.md for ports and keys.")
     private List<String> facades = new ArrayList<>();
 
-    // Whether this start begins a new cluster.
+    // Whether this start creates a new cluster.
     private boolean founds;
 
     void useForTraining(Path directory) {
@@ -329,8 +329,8 @@ final class ServerSettings {
         return Member.parse(peerListen).getHostString();
     }
 
-    /** For a node that wrote no token of its own. */
-    String whereTheTokenIs(Predicate<Path> isValid) {
+    /** Explains where to find an administrator token, on a node that did not write one itself. */
+    String describeTokenLocation(Predicate<Path> isValid) {
         if (bootstrapTokenFile != null && isValid.test(bootstrapTokenFile))
             return "The first administrator's token is the one in " + bootstrapTokenFile + ": attune cluster status"
                     + " --token-file " + bootstrapTokenFile;
@@ -346,7 +346,7 @@ final class ServerSettings {
                 : "The tokens of the restored copy are valid here.";
     }
 
-    /** The node's settings; fails with what to change when they do not fit together or would not be safe. */
+    /** Returns the node's options. Fails with advice if the settings are inconsistent or unsafe. */
     NodeOptions nodeOptions() throws IOException {
         MemberId self = new MemberId(id);
         boolean fresh = !Files.exists(dataDirectory.resolve("identity.properties"));
@@ -385,7 +385,8 @@ final class ServerSettings {
                                 && witnesses(self, fresh).isEmpty())),
                 firstLevel());
         founds = fresh && join == null && restore == null;
-        // Until it has taken part it asks again: an earlier answer may have been lost, or a port taken.
+        // Until its first successful start, a node joins again: an earlier response may have been lost, or a port may
+        // have been in use.
         if (join == null) return options;
         if (DataDirectory.hasBegun(options.dataDirectory())) return options.joined();
         ClusterApi cluster = cluster(join);
@@ -445,7 +446,7 @@ final class ServerSettings {
                     + " --peer-listen 127.0.0.1:7421.");
     }
 
-    /** Members as {@code id=host:port}. */
+    /** Parses members in the form {@code id=host:port}. */
     static List<Member> members(List<String> peers) {
         List<Member> members = new ArrayList<>();
         for (String each : peers) {
@@ -470,7 +471,7 @@ final class ServerSettings {
         return Optional.of(token);
     }
 
-    /** The protocols of other config servers that this node speaks. */
+    /** Returns the compatibility APIs that this node serves. */
     List<FacadeOptions> facades() throws IOException {
         List<FacadeOptions> all = new ArrayList<>();
         for (String each : facades) {

@@ -21,7 +21,7 @@ import dev.attune.services.auth.LoginService;
 import java.time.Clock;
 import java.util.Optional;
 
-/** How a browser logs in and out. What it then holds lies in a cookie that no script can read. */
+/** The routes by which a browser logs in and out. The session's secret is in an HttpOnly cookie. */
 public final class BrowserSessionRoutes implements Routes {
     private static final String PATH = "/api/v1/session";
 

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the process is up, whether it serves, its metrics and its OpenAPI document, and a page for whoever opens the
- * address in a browser. What needs no token tells nothing of the data.
+ * The routes for liveness, readiness, metrics, the OpenAPI document and the home page. Those that need no token reveal
+ * no stored data.
  */
 public final class HealthRoutes implements Routes {
     private static final String HOME =
@@ -57,9 +57,9 @@ public final class HealthRoutes implements Routes {
     private @Nullable CompletableFuture<Bytes> document;
 
     /**
-     * @param notReady empty when the node serves, else the reason in one short line
+     * @param notReady empty if the node is ready, or else a one-line reason
      * @param staleness the age of the data on a read replica that is cut off
-     * @param metrics everything measured, in the Prometheus text format
+     * @param metrics all metrics in the Prometheus text format
      */
     public HealthRoutes(
             Supplier<Optional<String>> notReady,

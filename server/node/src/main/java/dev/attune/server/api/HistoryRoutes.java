@@ -14,7 +14,7 @@ import dev.attune.http.Routes;
 import dev.attune.services.history.HistoryCompactor;
 import dev.attune.services.history.HistorySettings;
 
-/** How much history the store keeps, and forgetting it at once. */
+/** The routes for history retention and immediate compaction. */
 public final class HistoryRoutes implements Routes {
     private final HistoryCompactor history;
 

@@ -139,13 +139,13 @@ public final class KvRoutes implements Routes {
 
     private CompletableFuture<Reply> deletePrefix(Request request) {
         Bytes prefix = request.queryBytes("prefix").orElse(Bytes.EMPTY);
-        // An empty one would remove everything.
+        // An empty prefix would delete every key.
         UserKeys.key(prefix);
         Operation delete = new Operation.Delete(KeyRange.prefix(prefix), false);
         return mutate(request, delete).thenApply(done -> deleted(done, deleteOf(done)));
     }
 
-    /** The operation, done only if the key's last change is the one that the caller names. */
+    /** Runs the operation only if the key's modification revision meets the request's preconditions. */
     private CompletableFuture<CommandResult> guarded(Request request, Bytes key, Operation operation) {
         Optional<Long> expected = expectedRevision(request);
         if (expected.isPresent()) return guarded(request, key, operation, expected.get());
@@ -178,7 +178,9 @@ public final class KvRoutes implements Routes {
         });
     }
 
-    /** The one revision that the caller's conditions allow, where they name one; 0 for no key. */
+    /**
+     * Returns the revision that the preconditions require, if they allow exactly one. 0 means that the key is absent.
+     */
     private static Optional<Long> expectedRevision(Request request) {
         if (request.query("prevRevision").isPresent()) return Optional.of(request.queryLong("prevRevision", 0));
         Optional<EntityTags> match = request.ifMatch();

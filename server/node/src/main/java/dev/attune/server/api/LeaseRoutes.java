@@ -19,7 +19,10 @@ import dev.attune.services.keyspace.LeaseTracker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Leases: grant, keep alive, look at, revoke. Ids are texts in JSON, because JavaScript rounds large numbers. */
+/**
+ * The routes that grant, renew, inspect and revoke leases. Ids are JSON strings, because JavaScript rounds large
+ * numbers.
+ */
 public final class LeaseRoutes implements Routes {
     private final KeyService keys;
 

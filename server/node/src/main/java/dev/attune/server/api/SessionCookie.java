@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API's credential: a bearer token, or the cookie of a browser's session. Browsers send a cookie with whatever any
- * page asks of this host, on all of its ports. So it counts only when the browser says that a page of this very origin
- * asks, and its name holds the cluster's id.
+ * Authenticates by a bearer token or by the cookie of a browser session. Browsers send a cookie with the requests of
+ * any page to any port of this host. The cookie is therefore accepted only if the browser reports a same-origin
+ * request, and its name contains the cluster id.
  */
 public final class SessionCookie implements Credential {
     private static final String OTHER_ORIGIN =
@@ -29,7 +29,7 @@ public final class SessionCookie implements Credential {
     private final Supplier<String> clusterId;
     private final boolean tls;
 
-    /** @param tls whether this node itself speaks TLS; it may also be behind a proxy that does */
+    /** @param tls whether this node itself uses TLS; without it, a proxy may still terminate TLS */
     public SessionCookie(BrowserSessions sessions, Supplier<String> clusterId, boolean tls) {
         this.sessions = sessions;
         this.clusterId = clusterId;
@@ -73,10 +73,10 @@ public final class SessionCookie implements Credential {
     }
 
     /**
-     * The header that gives a browser this cookie, or takes it away.
+     * Returns the {@code Set-Cookie} value that sets or deletes the cookie.
      *
-     * @param origin of the page that asked
-     * @param seconds how long it is kept; 0 to take it away
+     * @param origin the origin of the requesting page
+     * @param seconds the lifetime of the cookie; 0 deletes it
      */
     String set(String secret, Optional<String> origin, long seconds) {
         boolean secure =

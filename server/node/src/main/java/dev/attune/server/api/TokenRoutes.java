@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tokens: create, list, update, revoke. The text of a token appears once, in the answer that creates it. */
+/** Tokens: create, list, update, revoke. The text of a token appears once, in the response that creates it. */
 public final class TokenRoutes implements Routes {
     private final TokenService tokens;
     private final AccessKeys keys;

@@ -60,7 +60,7 @@ public final class WatchRoutes implements Routes {
         Keyspace.Watch watch = wanted.apply(message -> offer(stream, message, base64));
         stream.onRoom(watch::resume);
         stream.onClose(watch::close);
-        // Tells at once from which revision on the client is complete.
+        // Reports immediately up to which revision the client has all events.
         watch.requestProgress();
     }
 

@@ -10,11 +10,11 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.util.function.Supplier;
 
-/** What a witness answers: that it is up, and that whatever else is asked must be asked elsewhere. */
+/** The routes of a witness: a liveness check, and an error that points to other nodes for everything else. */
 public final class WitnessRoutes implements Routes {
     private final Supplier<String> elsewhere;
 
-    /** @param elsewhere says why this node does not serve and which ones do, in one line */
+    /** @param elsewhere supplies one line that says why this node serves no clients, and which nodes do */
     public WitnessRoutes(Supplier<String> elsewhere) {
         this.elsewhere = elsewhere;
     }

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The backups of one node of one cluster in a folder. Those of other nodes and clusters are left alone: a node that was
- * started anew by mistake must not push out the backups that will be needed. For one thread.
+ * The backups of one node of one cluster in a folder. Those of other nodes and clusters are left alone, so that a node
+ * that was reinitialized by mistake cannot rotate out the backups that are needed. Not thread-safe.
  */
 final class BackupFolder {
     private static final DateTimeFormatter TIME =
@@ -42,7 +42,7 @@ final class BackupFolder {
         this.own = Pattern.compile("\\d{8}T\\d{6}Z-" + Pattern.quote(owner) + "\\.snapshot");
     }
 
-    /** When the newest was made, leaving out those that a wrong clock dated after {@code now}. */
+    /** Returns the time of the newest backup, ignoring those that a wrong clock dated after {@code now}. */
     Optional<Instant> newest(Instant now) throws IOException {
         return newestFirst().stream()
                 .map(name -> TIME.parse(name.substring(0, name.indexOf('-')), Instant::from))
@@ -50,7 +50,7 @@ final class BackupFolder {
                 .findFirst();
     }
 
-    /** A file gets its name, and older ones go, only after it was synced and read back whole. */
+    /** Saves a backup. It is fsynced and verified before it gets its final name and older backups are deleted. */
     Path save(Instant now, ClusterService.Backup backup, int keep) throws IOException {
         Files.createDirectories(directory);
         Path part = directory.resolve("." + owner + ".part");
@@ -76,7 +76,7 @@ final class BackupFolder {
         Files.deleteIfExists(part);
         Files.createFile(part, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
-            // The data may lie on the same disk.
+            // The data directory may be on the same disk.
             OutputStream out = new BufferedOutputStream(DiskRoom.at(directory).sparing(Channels.newOutputStream(file)));
             backup.write(out);
             out.flush();

@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * Where and how often a node saves backups.
  *
- * @param keep how many of the newest stay
+ * @param keep how many of the newest backups are retained
  */
 public record BackupOptions(Path directory, Duration every, int keep) {
     public BackupOptions {

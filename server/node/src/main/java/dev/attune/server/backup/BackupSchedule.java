@@ -14,19 +14,19 @@ import org.slf4j.LoggerFactory;
 
 /** Saves a backup whenever the newest in the folder is old enough, so that restarts neither skip nor add any. */
 public final class BackupSchedule {
-    /** How often {@link #turn} is to be called, and so how soon a backup that failed is tried again. */
-    public static final long TURN_SECONDS = 20;
+    /** The interval of {@link #poll}, and therefore the delay before a failed backup is retried. */
+    public static final long POLL_SECONDS = 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
 
-    // An election is not a problem of the backups.
-    private static final int POSTPONED_TURNS = 2;
+    // An election should not be reported as a backup failure.
+    private static final int POSTPONED_POLLS = 2;
 
     private final BackupOptions options;
     private final BackupFolder folder;
     private final ClusterService.Backup backup;
     private final Clock clock;
-    private int failedTurns;
+    private int failedPolls;
     private volatile long newestMillis;
     private volatile String problem = "";
 
@@ -39,8 +39,8 @@ public final class BackupSchedule {
         this.clock = clock;
     }
 
-    /** Blocks while a backup is written; for one thread. */
-    public void turn() {
+    /** Saves a backup if one is due, and blocks while it is written. Not thread-safe. */
+    public void poll() {
         try {
             Instant now = clock.instant();
             Instant newest = folder.newest(now).orElse(Instant.EPOCH);
@@ -51,12 +51,12 @@ public final class BackupSchedule {
                 LOG.info("event=backup-saved file={}", file);
             }
             problem = "";
-            failedTurns = 0;
+            failedPolls = 0;
         } catch (IOException | RuntimeException e) {
             Throwable cause = Problems.unwrap(e);
             String reason = cause.getClass().getSimpleName() + ": " + cause.getMessage();
             boolean unavailable = cause instanceof AttuneException known && known.code() == ErrorCode.UNAVAILABLE;
-            if (++failedTurns <= POSTPONED_TURNS && unavailable) {
+            if (++failedPolls <= POSTPONED_POLLS && unavailable) {
                 LOG.warn("event=backup-postponed reason=\"{}\"", cause.getMessage());
                 return;
             }
@@ -65,7 +65,7 @@ public final class BackupSchedule {
         }
     }
 
-    /** From any thread. */
+    /** Returns the backup status. Callable from any thread. */
     public MemberHealth.Backups state() {
         return new MemberHealth.Backups(options.every().toMillis(), newestMillis, problem);
     }

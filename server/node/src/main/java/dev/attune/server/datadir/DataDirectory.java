@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's place on disk: identity, log and snapshots, state, and the first administrator's token. */
+/** A node's data directory: its identity, log, log snapshots, state, and the first administrator token. */
 public final class DataDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
     private static final String MEMBERS = "members";
@@ -36,7 +36,7 @@ public final class DataDirectory {
         this.identity = identity;
     }
 
-    /** Opens the directory, or makes it; refuses one that belongs to another member or cluster. */
+    /** Opens or creates the directory. Refuses one that belongs to another member, engine or kind of member. */
     public static DataDirectory open(NodeOptions options) throws IOException {
         Path directory = options.dataDirectory();
         if (!Files.isDirectory(directory))
@@ -51,7 +51,7 @@ public final class DataDirectory {
             requireEngine(directory, identity.engine(), options.consensus().engine());
             requireKind(directory, identity, options);
             if (!identity.begun() && options.joining().isPresent()) {
-                // An earlier attempt to join ended before the node took part, perhaps in another cluster.
+                // An earlier attempt to join, perhaps another cluster, ended before the node started its log.
                 identity = make(options);
             }
         } else {
@@ -74,7 +74,7 @@ public final class DataDirectory {
     private static NodeIdentity make(NodeOptions options) throws IOException {
         Path directory = options.dataDirectory();
         Optional<NodeOptions.Joining> joining = options.joining();
-        // A later start does not ask again, also when this one ends before the state has come that names the others.
+        // A later start does not join again, so it needs these addresses if the state has not been replicated yet.
         if (joining.isPresent())
             new MemberFile(directory.resolve(MEMBERS)).write(joining.get().members());
         NodeIdentity identity = new NodeIdentity(
@@ -87,7 +87,7 @@ public final class DataDirectory {
         return identity;
     }
 
-    /** Whether the member whose directory this is has taken part in a cluster. */
+    /** Returns whether the member that owns this directory has participated in a cluster. */
     public static boolean hasBegun(Path directory) throws IOException {
         return NodeIdentity.exists(directory) && NodeIdentity.read(directory).begun();
     }
@@ -110,17 +110,20 @@ public final class DataDirectory {
                                 + " --witnesses; or take it out of the cluster and join as another node.");
     }
 
-    /** Members of a new cluster derive the same name from the same list; a node of its own takes a random one. */
+    /** Members of a new cluster derive the same id from the same peer list. A single node gets a random one. */
     private static String newNetworkId(NodeOptions options) {
         if (options.joining().isPresent()) return options.joining().get().networkId();
         List<Member> peers = options.peers();
         if (peers.isEmpty()) return UUID.randomUUID().toString();
-        return UUID.nameUUIDFromBytes(begun(options).getBytes(StandardCharsets.UTF_8))
+        return UUID.nameUUIDFromBytes(describeInitialCluster(options).getBytes(StandardCharsets.UTF_8))
                 .toString();
     }
 
-    /** What members of a new cluster must agree on: with other members or quorums they refuse each other. */
-    public static String begun(NodeOptions options) {
+    /**
+     * Returns the settings that the members of a new cluster must share. With different peers or quorums, they refuse
+     * each other.
+     */
+    public static String describeInitialCluster(NodeOptions options) {
         String peers = peerList(options.peers());
         if (!options.consensus().witnesses().isEmpty())
             peers += " with witnesses " + options.consensus().witnesses();
@@ -131,7 +134,7 @@ public final class DataDirectory {
                 .orElse(named);
     }
 
-    /** The same text for the same members, in whatever order they are given. */
+    /** Returns the same text for the same members, in any order. */
     private static String peerList(List<Member> peers) {
         return peers.stream()
                 .map(each -> each.id() + "=" + each.peerAddress())
@@ -139,7 +142,7 @@ public final class DataDirectory {
                 .collect(Collectors.joining(","));
     }
 
-    /** Where an operator puts the keys that secret values are sealed with. */
+    /** Returns the file with the encryption keys for secrets. */
     public Path secretKeys() {
         return directory.resolve("secret-keys");
     }
@@ -148,12 +151,12 @@ public final class DataDirectory {
         return identity.networkId();
     }
 
-    /** Whether this member has taken part before. */
+    /** Returns whether this member has participated in a cluster before. */
     public boolean hasBegun() {
         return identity.begun();
     }
 
-    /** This member takes part from now on. */
+    /** Records that this member now participates in a cluster. */
     public void begin() throws IOException {
         if (!identity.begun())
             new NodeIdentity(identity.member(), identity.networkId(), identity.engine(), identity.witness(), true)
@@ -173,7 +176,7 @@ public final class DataDirectory {
                     .write(directory);
     }
 
-    /** Where the engine keeps its log and snapshots. */
+    /** Returns the directory of the engine's log and log snapshots. */
     public Path log() {
         return log(directory, identity.engine());
     }
@@ -186,7 +189,7 @@ public final class DataDirectory {
         return directory.resolve("state");
     }
 
-    /** Where a node remembers the other members' addresses while it has no state to read them from. */
+    /** Returns the file with the other members' addresses, for a node that has no state to read them from. */
     public Path members() {
         return directory.resolve(MEMBERS);
     }
@@ -199,7 +202,7 @@ public final class DataDirectory {
         return directory.resolve("admin-token");
     }
 
-    /** The state as last written; a damaged one is removed, since the log and its snapshots can build it anew. */
+    /** Opens the stored state. A corrupt one is deleted, because the log and its snapshots can rebuild it. */
     public Store openStore() throws IOException {
         Path state = state(directory);
         try {

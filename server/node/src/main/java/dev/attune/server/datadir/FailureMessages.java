@@ -5,11 +5,14 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Failures in words: those of files say only the path, and some of the network's nothing at all. */
+/**
+ * Describes exceptions for users. The message of a file exception is only a path, and some network exceptions have
+ * none.
+ */
 public final class FailureMessages {
     private FailureMessages() {}
 
-    /** One line for people, never empty. */
+    /** Returns a one-line description, which is never empty. */
     public static String text(Throwable failure) {
         return UrlCredentials.hide(describe(failure));
     }

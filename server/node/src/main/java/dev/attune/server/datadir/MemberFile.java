@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The members' addresses on the disk of a node that has no state to read them from: a witness, or one that is joining. A
- * line for each, its parts set apart by blanks.
+ * Stores the members' addresses for a node that has no state to read them from: a witness, or a joining node. Each
+ * member is one line of space-separated fields.
  */
 public final class MemberFile {
     private final Path file;
@@ -22,7 +22,7 @@ public final class MemberFile {
         this.file = file;
     }
 
-    /** What was written last; nothing when nothing was. */
+    /** Returns the stored members, or an empty list if the file does not exist. */
     public List<Member> read() throws IOException {
         List<Member> members = new ArrayList<>();
         if (!Files.exists(file)) return members;
@@ -35,7 +35,7 @@ public final class MemberFile {
         return members;
     }
 
-    /** Replaces what is there, when it is not the same. */
+    /** Replaces the file if the members have changed. */
     public void write(List<Member> members) throws IOException {
         String text = members.stream()
                 .map(each -> each.id() + " " + each.peerAddress() + " " + each.apiAddress() + "\n")

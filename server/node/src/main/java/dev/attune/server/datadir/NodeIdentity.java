@@ -12,13 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whose disk this is: written at the first start and checked at every start, so that no disk is ever used under another name or in
- * another cluster (G11).
+ * Identifies the owner of a data directory. Written at the first start and checked at every start, so that a disk is
+ * never used under another name or in another cluster (G11).
  *
- * @param networkId what members name each other before they talk
- * @param engine what the log was written by; another cannot read it
- * @param witness whether the member votes without keeping data
- * @param begun whether the member has taken part, so that its log must be there
+ * @param networkId the id that members compare when they connect
+ * @param engine the engine that wrote the log; no other can read it
+ * @param witness whether the member votes without storing data
+ * @param begun whether the member has participated in a cluster, so that its log must exist
  * @param format the feature level that a version needs to open the directory; 0 if every version may try
  */
 public record NodeIdentity(

@@ -26,8 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Between the messages of {@code attune.v1.Kv} and the values of the model. What does not make sense fails with {@code
- * INVALID_ARGUMENT}.
+ * Converts between the messages of {@code attune.v1.Kv} and the model. Invalid input fails with
+ * {@code INVALID_ARGUMENT}.
  */
 final class KvMessages {
     private KvMessages() {}
@@ -129,9 +129,9 @@ final class KvMessages {
                 bytes(compare.getValue()));
     }
 
-    /** The constant with the same number; both sides number them alike. */
+    /** Returns the constant whose ordinal is the protobuf number. Both enums must have the same order. */
     private static <E> E pick(String name, E[] constants, ProtocolMessageEnum wanted) {
-        // An unknown constant has no number to ask for.
+        // getNumber() throws for an unknown constant.
         String word = wanted.toString();
         if (word.equals("UNRECOGNIZED") || wanted.getNumber() >= constants.length) throw invalid(name + ": unknown");
         return constants[wanted.getNumber()];
@@ -223,7 +223,7 @@ final class KvMessages {
         return Bytes.wrap(string.toByteArray());
     }
 
-    /** Without a copy: neither side ever writes to the array. */
+    /** Wraps the bytes without copying, because neither side modifies the array. */
     private static ByteString string(Bytes bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }

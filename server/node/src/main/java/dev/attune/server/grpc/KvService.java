@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The service {@code attune.v1.Kv}: the same keys, rights and limits as the REST calls. */
+/** The service {@code attune.v1.Kv}: the same keys, permissions and limits as the REST calls. */
 public final class KvService {
     private static final String PREFIX = "/attune.v1.Kv/";
 
@@ -42,7 +42,6 @@ public final class KvService {
         this.keys = keys;
     }
 
-    /** What it answers. */
     public List<GrpcMethod> methods() {
         return List.of(
                 GrpcMethod.unaryCounted(PREFIX + "Range", Permission.READ_KEYS, RangeRequest.parser(), this::range),

@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The watches of one call. Requests come on the connection's loop, messages of the hub on any thread. */
+/** The watches of one call. Requests arrive on the connection's event loop, and watch messages on any thread. */
 final class WatchStream implements GrpcMethod.Inbound {
-    /** With 200 calls on a connection at the most, no client opens more than 20,000 watches on one. */
+    /** With at most 200 calls per connection, this limits a connection to 20,000 watches. */
     static final int WATCHES_MAX = 100;
 
     private final GrpcCall call;
@@ -95,7 +95,7 @@ final class WatchStream implements GrpcMethod.Inbound {
     }
 
     @Override
-    public void quiet() {
+    public void onIdle() {
         feeds.values().forEach(Feed::requestProgress);
     }
 

@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Leases on any node: the leader's clock answers, once a quorum has confirmed that it still leads, and ends through the
- * log what has run out.
+ * Tracks leases on any node. The leader's clock serves requests after a quorum has confirmed its leadership, and
+ * expires leases through the log.
  */
 public final class NodeLeases implements LeaseTracker {
     private static final long TICK_MILLIS = 100;
@@ -53,17 +53,20 @@ public final class NodeLeases implements LeaseTracker {
         return atLeader(() -> keepAliveHere(leaseId), leader -> peers.keepAlive(leader, leaseId));
     }
 
-    /** The same on this member, which must lead. */
+    /** Renews a lease on this member, which must be the leader. */
     public CompletableFuture<Long> keepAliveHere(long leaseId) {
         return confirmed().thenApply(done -> clock.keepAlive(leaseId));
     }
 
-    /** What is left of a lease's time, on this member, which must lead. */
+    /** Returns the remaining TTL of a lease on this member, which must be the leader. */
     public CompletableFuture<Long> remainingHere(long leaseId) {
         return confirmed().thenApply(done -> clock.remainingMillis(leaseId));
     }
 
-    /** Completes once the clock speaks for the cluster: its claim is in the log, and nobody else led when this began. */
+    /**
+     * Completes when the lease clock is authoritative: its claim is in the log, and no other member was the leader when
+     * the call began.
+     */
     private CompletableFuture<Void> confirmed() {
         return claim().thenCompose(done -> barrier.pass());
     }
@@ -112,11 +115,11 @@ public final class NodeLeases implements LeaseTracker {
     }
 
     private void expire() {
-        // A claim that fails is tried again at the next turn.
+        // A failed claim is retried at the next tick.
         claim();
         for (Command.ExpireLease over : clock.expired()) {
             log.propose(CommandCodec.encode(over)).whenComplete((done, failure) -> {
-                // Ending it twice is harmless, so every failure is followed by another try while this member leads.
+                // Expiry is idempotent, so every failure is retried while this member is the leader.
                 if (failure != null) clock.again(over.id());
                 else clock.ended(over.id());
             });

@@ -49,9 +49,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store over the log. A write is checked, admitted, then proposed here or sent to the leader; it is repeated only
- * when it certainly had no effect, or when its request id makes a repeat harmless (G4). Reads run on this node's state
- * behind the barrier that their level asks for.
+ * The keyspace on top of the replicated log. A write is validated, admitted, and then proposed here or forwarded to the
+ * leader. It is retried only if it certainly had no effect, or if its request id makes it idempotent (G4). Reads run on
+ * this node's state, after the barrier that their level requires.
  */
 public final class ReplicatedKeyspace implements Keyspace {
     static final int COMMAND_BYTES_MAX = 4 << 20;
@@ -85,7 +85,7 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final ReadAdmission reads;
     private volatile @Nullable KnownLevel knownLevel;
 
-    /** What may forbid a write before it is proposed. */
+    /** The rules that may refuse a write before it is proposed. */
     public record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap, ReplicaMonitor replica) {}
 
     public ReplicatedKeyspace(
@@ -205,7 +205,7 @@ public final class ReplicatedKeyspace implements Keyspace {
             if (level.linearizable()) {
                 replica.requireLeader();
                 CompletableFuture<Void> passed = barrier.pass();
-                // One key is read sooner than a thread is woken; more must not hold up the others of its batch.
+                // Reading one key is faster than waking a thread. A larger read must not delay the others of its batch.
                 boolean quick = ReadAdmission.isPointRead(operation) && (!passed.isDone() || inline);
                 return passed.thenApplyAsync(done -> read.get(), quick ? Runnable::run : readers);
             }
@@ -253,8 +253,8 @@ public final class ReplicatedKeyspace implements Keyspace {
     }
 
     /**
-     * A node that lags gets to the start of a watch. When the whole cluster has not, it was restored to an older state
-     * since, and the watch fails like a read of that revision.
+     * Checks a watch that starts at a future revision. A lagging node will reach it. If the whole cluster has not, it
+     * was restored to an older state, and the watch fails like a read of that revision.
      */
     private void confirmStart(WatchLoop.Handle watch) {
         barrier.pass().whenComplete((done, failure) -> {
@@ -264,12 +264,12 @@ public final class ReplicatedKeyspace implements Keyspace {
         });
     }
 
-    /** Proposes a command that another member sent here; refuses rather than send it on. */
+    /** Proposes a command that another member forwarded. It is refused rather than forwarded again. */
     public CompletableFuture<byte[]> proposeHere(byte[] command) {
         quarantine.check();
         if (command.length > COMMAND_BYTES_MAX)
             throw new AttuneException(ErrorCode.TOO_LARGE, "command: " + command.length + " bytes");
-        // Decoded here too: no member may put into the log what this one could not have written itself.
+        // Validated again, so that no member can append a command that this one would have refused.
         Command decoded = CommandCodec.decode(command);
         check(decoded);
         room.check(decoded);
@@ -375,14 +375,14 @@ public final class ReplicatedKeyspace implements Keyspace {
         return cause;
     }
 
-    /** One write until it has an outcome or its time is over. */
+    /** One write with its retries, until it has an outcome or times out. */
     private final class Attempt {
         private final Command asked;
         private final byte[] command;
         private final boolean repeatable;
         private final long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX);
         private final CompletableFuture<byte[]> outcome = new CompletableFuture<>();
-        // Once one try may have had an effect, a later "certainly not" speaks for that try only.
+        // Once an attempt may have taken effect, a later definite failure does not make the outcome known.
         private boolean uncertain;
 
         Attempt(Command asked, byte[] command, boolean repeatable) {
@@ -414,7 +414,7 @@ public final class ReplicatedKeyspace implements Keyspace {
             if (status == null || status.isLeader()) {
                 room.check(asked);
                 heap.check(asked);
-                // The engine keeps the array it is given; a repeat needs its own.
+                // The engine retains the array, so a retry needs its own copy.
                 return log.propose(command.clone());
             }
             Optional<MemberId> leader = status.leader();

@@ -10,7 +10,7 @@ public final class RevisionWaiters {
     private final PriorityQueue<Waiter> waiters = new PriorityQueue<>();
     private long reached;
 
-    /** Completes, on an engine thread, once {@code revision} is reached; the caller bounds the time. */
+    /** Completes on an engine thread when {@code revision} is reached. The caller must apply a timeout. */
     CompletableFuture<Void> await(long revision) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         synchronized (waiters) {

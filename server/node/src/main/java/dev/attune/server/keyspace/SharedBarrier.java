@@ -9,9 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read barriers shared by everyone who waits: at most one is under way, and whoever comes meanwhile shares the next,
- * because only a barrier that starts after a read began covers it (G2, G3). The batch is whatever arrived while the
- * last one ran, never a timer.
+ * Batches read barriers. At most one is in progress, and readers that arrive meanwhile share the next, because only a
+ * barrier that starts after a read covers it (G2, G3). No timer is used to form batches.
  */
 final class SharedBarrier {
     static final long TIMEOUT_MILLIS = 5_000;
@@ -23,14 +22,17 @@ final class SharedBarrier {
     private @Nullable CompletableFuture<Void> next;
     private boolean running;
 
-    /** @param waiters runs those who have passed, a batch in one task */
+    /** @param waiters runs the readers that have passed, one task per batch */
     SharedBarrier(Supplier<CompletableFuture<Long>> rounds, Executor waiters, long timeoutMillis) {
         this.timeoutMillis = timeoutMillis;
         this.waiters = waiters;
         this.rounds = rounds;
     }
 
-    /** Completes once a local read is linearizable, or fails in time. The result is complete already if the log needs no round. */
+    /**
+     * Completes when a local read is linearizable, or fails after the timeout. The result is already complete if the
+     * log needs no round trip.
+     */
     CompletableFuture<Void> pass() {
         synchronized (guard) {
             if (running) {

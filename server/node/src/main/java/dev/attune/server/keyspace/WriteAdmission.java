@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Bounds what is under way at once, in count and bytes; more is refused before anything is done, so that the caller
- * may repeat it.
+ * Limits the number and size of writes in progress. A write above the limit is refused before it has any effect, so the
+ * caller may retry it.
  */
 final class WriteAdmission {
     private final int countMax;

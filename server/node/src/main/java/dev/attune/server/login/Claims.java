@@ -63,7 +63,7 @@ final class Claims {
                     ErrorCode.PERMISSION_DENIED,
                     "The provider gives no usable name in the claim " + options.nameClaim() + " (it sends: "
                             + new TreeSet<>(claims.keySet()) + "). See --oidc-name-claim and --oidc-scopes.");
-        // Drafts and approvals go by the name, and anybody can claim an address.
+        // Drafts and approvals depend on the name, and anybody can claim an email address.
         if (options.nameClaim().equals("email") && "false".equals(String.valueOf(claims.get("email_verified"))))
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED,
@@ -73,7 +73,10 @@ final class Claims {
         return name.contains("@") ? name : name + "@" + options.issuer().getHost();
     }
 
-    /** By its whole name, which may be an address with dots; else dots lead into objects. */
+    /**
+     * Looks a claim up by its whole name, which may be a URL with dots. Otherwise the dots form a path into nested
+     * objects.
+     */
     private static @Nullable Object claim(Map<?, ?> claims, String name) {
         int dot = name.indexOf('.');
         if (dot < 0 || claims.containsKey(name)) return claims.get(name);

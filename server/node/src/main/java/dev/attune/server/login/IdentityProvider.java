@@ -47,10 +47,11 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The provider, by the authorization code flow with PKCE. Whoever begins a login keeps its verifier, so nodes keep nothing and
- * any of them can end it. The provider is asked only when somebody logs in: a node starts and serves without it.
+ * The client of an OpenID Connect provider, using the authorization code flow with PKCE. The client that starts a login
+ * keeps the verifier, so nodes store nothing and any node can finish it. The provider is contacted only during a login,
+ * so a node starts and serves without it.
  *
- * <p>Callable from any thread; never blocks.
+ * <p>Thread-safe. Does not block: requests to the provider run on dedicated threads.
  */
 public final class IdentityProvider {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -65,7 +66,7 @@ public final class IdentityProvider {
         this.sockets = options.trust().map(SSLContext::getSocketFactory).orElse(null);
     }
 
-    /** What people know it by. */
+    /** Returns the name that is shown to users. */
     String name() {
         return options.issuer().getHost();
     }
@@ -87,13 +88,13 @@ public final class IdentityProvider {
         });
     }
 
-    /** Follows from the verifier, so that a stolen code is useless also at a provider that ignores PKCE. */
+    /** Derives the nonce from the verifier, so that a stolen code is useless even if the provider ignores PKCE. */
     private static Nonce nonce(CodeVerifier verifier) {
         return new Nonce(
                 CodeChallenge.compute(CodeChallengeMethod.S256, verifier).getValue());
     }
 
-    /** Who came back with this code. */
+    /** Redeems an authorization code, and completes with the person who logged in. */
     CompletableFuture<LoginService.Person> finish(URI back, String code, String verifier) {
         AuthorizationCodeGrant grant;
         try {
@@ -172,15 +173,15 @@ public final class IdentityProvider {
                 + Objects.toString(error.getDescription(), "");
     }
 
-    private interface Question<T> {
+    private interface ProviderCall<T> {
         T ask(OIDCProviderMetadata provider) throws IOException, ParseException, java.text.ParseException;
     }
 
-    private <T> CompletableFuture<T> ask(Question<T> question) {
+    private <T> CompletableFuture<T> ask(ProviderCall<T> call) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return question.ask(discover());
+                        return call.ask(discover());
                     } catch (IOException | ParseException | java.text.ParseException e) {
                         throw new AttuneException(
                                 ErrorCode.FAILED_PRECONDITION,

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** How the console and the command line log people in and out. */
+/** The routes by which the console and the command line log people in and out. */
 public final class LoginRoutes implements Routes {
     private static final String PATH = "/api/v1/login";
     private static final int BODY_BYTES_MAX = 16 << 10;

@@ -8,12 +8,12 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /**
- * An OpenID Connect provider, and what its claims mean here.
+ * The options of an OpenID Connect provider, and the mapping of its claims.
  *
  * @param clientSecret empty for a public client
- * @param trust empty for the authorities that the JDK trusts
- * @param scopes with spaces between them
- * @param roles by the provider's groups
+ * @param trust empty for the CA certificates that the JDK trusts
+ * @param scopes separated by spaces
+ * @param roles the role for each of the provider's groups
  * @param groups Attune's group for a provider's group that has another name
  */
 public record ProviderOptions(
@@ -33,7 +33,7 @@ public record ProviderOptions(
         groups = Map.copyOf(groups);
     }
 
-    /** Whether nobody on the way can read or change what is sent there. */
+    /** Returns whether the address is safe from eavesdropping and tampering: HTTPS, or HTTP on loopback. */
     static boolean isProtected(URI address) {
         String host = address.getHost();
         if (host == null) return false;
@@ -42,7 +42,7 @@ public record ProviderOptions(
                         && Set.of("localhost", "127.0.0.1", "[::1]").contains(host));
     }
 
-    /** Without the secret, which must not reach a log. */
+    /** Omits the secret, which must not reach a log. */
     @Override
     public String toString() {
         return clientId + " at " + issuer;

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class AddressTable implements AddressBook {
     private final Map<MemberId, Member> members = new ConcurrentHashMap<>();
 
-    /** Knows this member from now on; an empty API address leaves the known one. */
+    /** Adds or updates a member. An empty API address keeps the known one. */
     public void learn(Member member) {
         members.merge(
                 member.id(),
@@ -42,7 +42,7 @@ public final class AddressTable implements AddressBook {
         return find(member).map(found -> Member.parse(found.peerAddress()));
     }
 
-    /** Knows a member by hearsay, unless it is known better. */
+    /** Adds a member that another node reported, unless it is already known. */
     void learnIfUnknown(Member member) {
         members.putIfAbsent(member.id(), member);
     }

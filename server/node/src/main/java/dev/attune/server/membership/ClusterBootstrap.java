@@ -37,14 +37,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What a node writes into the store before it serves: once per cluster, by whoever leads first, the cluster's identity
- * and the first administrator's token; and each node its own addresses.
+ * Writes what the store needs before a node serves. The first leader writes the cluster id and the first administrator
+ * token, and each node writes its own addresses.
  */
 public final class ClusterBootstrap {
-    /** How long a generated administrator's token is accepted: time enough to make a lasting one. */
-    public static final Duration FIRST_TOKEN_VALID = Duration.ofHours(24);
+    /** The lifetime of a generated administrator token, which leaves time to create a permanent one. */
+    public static final Duration FIRST_TOKEN_LIFETIME = Duration.ofHours(24);
 
-    /** Holds the identity of the data. */
+    /** The key of the cluster id. */
     public static final Bytes CLUSTER_ID = SystemKeys.of("cluster/id");
 
     private final Keyspace keyspace;
@@ -142,7 +142,7 @@ public final class ClusterBootstrap {
         String token = TokenService.generate(new SecureRandom());
         writeToken(token);
         long now = clock.millis();
-        return TokenService.record(token, TokenRecord.BOOTSTRAP, Role.ADMIN, now, now + FIRST_TOKEN_VALID.toMillis());
+        return TokenService.record(token, TokenRecord.BOOTSTRAP, Role.ADMIN, now, now + FIRST_TOKEN_LIFETIME.toMillis());
     }
 
     /** Stores the level of an upgraded cluster. Call it on a node that has caught up, before it rewrites its member record. */
@@ -154,7 +154,7 @@ public final class ClusterBootstrap {
                         : CompletableFuture.completedFuture(null));
     }
 
-    /** Tells the others where this node is, unless they know; completes when they do. */
+    /** Stores this node's addresses unless they are current, and completes when they are committed. */
     public CompletableFuture<Void> announce(Member self) {
         return read(KeyRange.key(Member.key(self.id()))).thenCompose(found -> {
             if (found.keyValues().stream().anyMatch(kv -> kv.value().equals(self.value())))

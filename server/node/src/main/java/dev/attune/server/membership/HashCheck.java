@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this member's state hashes with the others' at indexes that both passed (G8). A member that a majority of
- * the voters disagrees with stops serving and gives up leadership; without a majority either way every member stops,
- * because nobody can tell who is right.
+ * Compares this member's state hashes with those of the others at the same log indexes (G8). A member that differs from
+ * a majority of the voters stops serving and gives up leadership. If no hash has a majority, every member stops,
+ * because the correct state is unknown.
  */
 public final class HashCheck {
     private static final Logger LOG = LoggerFactory.getLogger(HashCheck.class);
@@ -35,7 +35,7 @@ public final class HashCheck {
         this.quarantine = quarantine;
     }
 
-    /** Asks every other voter once; the answer is judged when all have answered or failed. */
+    /** Queries every other voter once, and evaluates the hashes when all have responded or failed. */
     public CompletableFuture<Void> run() {
         LogStatus status = log.status();
         Map<MemberId, List<HashTrail.Mark>> answers = new ConcurrentHashMap<>();
@@ -45,10 +45,10 @@ public final class HashCheck {
                 .map(call -> call.exceptionally(unreachable -> null))
                 .toList();
         return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
-                .thenRun(() -> judge(status, host.marks(), answers));
+                .thenRun(() -> evaluate(status, host.marks(), answers));
     }
 
-    private void judge(LogStatus status, List<HashTrail.Mark> own, Map<MemberId, List<HashTrail.Mark>> answers) {
+    private void evaluate(LogStatus status, List<HashTrail.Mark> own, Map<MemberId, List<HashTrail.Mark>> answers) {
         Verdict verdict = verdict(own, answers, status.membership().keepers().size());
         if (verdict == Verdict.EQUAL) return;
         String reason = verdict == Verdict.MINORITY
@@ -60,7 +60,7 @@ public final class HashCheck {
             answers.keySet().stream().findFirst().ifPresent(log::transferLeadership);
     }
 
-    /** What the comparison says about this member. */
+    /** The result of the comparison for this member. */
     enum Verdict {
         EQUAL,
         MINORITY,
@@ -68,8 +68,8 @@ public final class HashCheck {
     }
 
     /**
-     * Judges at the highest index at which this member and others differ. With one voter that differs out of two, or no
-     * majority for any hash, it is a split.
+     * Compares the hashes at every shared index. If all voters responded and no hash has a majority, as when two voters
+     * differ, the result is a split.
      */
     static Verdict verdict(List<HashTrail.Mark> own, Map<MemberId, List<HashTrail.Mark>> others, int voters) {
         Verdict worst = Verdict.EQUAL;
@@ -91,7 +91,7 @@ public final class HashCheck {
             int most = votes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
             if (agreeing >= majority) continue;
             if (most >= majority) return Verdict.MINORITY;
-            // Too few answered to judge: a later round will.
+            // If some voters did not respond, a later round decides.
             if (answered == voters) worst = Verdict.SPLIT;
         }
         return worst;

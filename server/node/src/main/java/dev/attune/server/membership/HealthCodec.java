@@ -6,7 +6,7 @@ import dev.attune.services.cluster.MemberHealth;
 import java.util.List;
 import java.util.Optional;
 
-/** How a member is, as it tells another one. Fields are added at the end only, where earlier releases do not look. */
+/** Encodes a member's health for other members. Add new fields only at the end, which earlier versions ignore. */
 final class HealthCodec {
     private HealthCodec() {}
 

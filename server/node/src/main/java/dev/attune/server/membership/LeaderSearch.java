@@ -12,26 +12,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member does that hears of no leader: it asks the others how they see it. One that was taken out would otherwise
- * wait for ever without a word, and one that has moved would never be found.
+ * Queries the other members while this one has no leader. Otherwise a removed member would wait forever without
+ * explanation, and a member whose address changed would never be found.
  */
 public final class LeaderSearch {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSearch.class);
 
     /** An election takes a few seconds at most. */
-    private static final int PATIENT_TURNS = 5;
+    private static final int GRACE_POLLS = 5;
 
     private final Supplier<LogStatus> status;
     private final PeerCalls peers;
     private final AddressTable addresses;
     private final Member self;
-    private int turns;
+    private int pollsWithoutLeader;
     private boolean removed;
     private volatile boolean unknownToLeader;
     private String reason = "";
     private String logged = "";
 
-    /** @param self where the others find this member */
+    /** @param self this member with its advertised addresses */
     public LeaderSearch(Supplier<LogStatus> status, PeerCalls peers, AddressTable addresses, Member self) {
         this.status = status;
         this.peers = peers;
@@ -44,34 +44,37 @@ public final class LeaderSearch {
      *
      * @param cutOff whether this is a read replica without contact; a Raft learner remembers its last leader even then
      */
-    public synchronized void turn(boolean cutOff) {
+    public synchronized void poll(boolean cutOff) {
         LogStatus now = status.get();
         boolean unknown = now.leader()
                 .filter(leader -> addresses.addressOf(leader).isEmpty())
                 .isPresent();
-        if (unknown || turns >= PATIENT_TURNS || now.role() == LogStatus.Role.REPAIRING) askForMembers();
+        if (unknown || pollsWithoutLeader >= GRACE_POLLS || now.role() == LogStatus.Role.REPAIRING) askForMembers();
         // A Raft learner holds no elections, so it does not notice that the leader has stopped contacting it.
         boolean learner = now.role() == LogStatus.Role.LEARNER;
         if (learner)
-            now.leader().ifPresent(leader -> peers.standing(leader, self.id())
-                    .thenAccept(standing -> unknownToLeader = !standing.takesPart()));
+            now.leader().ifPresent(leader -> peers.viewOf(leader, self.id())
+                    .thenAccept(view -> unknownToLeader = !view.takesPart()));
         if (now.leader().isPresent() && !cutOff && !(learner && unknownToLeader)) {
-            turns = 0;
+            pollsWithoutLeader = 0;
             removed = false;
             reason = "";
             return;
         }
-        if (++turns < PATIENT_TURNS) return;
+        if (++pollsWithoutLeader < GRACE_POLLS) return;
         for (Member each : addresses.all()) {
             if (each.id().equals(self.id())) continue;
-            peers.standing(each.id(), self.id()).whenComplete((standing, failure) -> {
-                // Whoever does not answer, or follows nobody either, says nothing about this member.
-                if (failure == null) standing.leader().ifPresent(leader -> learnt(standing, leader));
+            peers.viewOf(each.id(), self.id()).whenComplete((view, failure) -> {
+                // A member that does not respond, or has no leader either, proves nothing about this one.
+                if (failure == null) view.leader().ifPresent(leader -> diagnose(view, leader));
             });
         }
     }
 
-    /** Who joined while this member was away may lead, and is named only in entries that this member has yet to get from it. */
+    /**
+     * Fetches the other members' address lists. The leader may have joined while this member was down, and then appears
+     * only in log entries that this member has yet to receive from it.
+     */
     private void askForMembers() {
         for (Member each : addresses.all()) {
             if (each.id().equals(self.id())) continue;
@@ -79,23 +82,23 @@ public final class LeaderSearch {
         }
     }
 
-    private synchronized void learnt(PeerView standing, MemberId leader) {
+    private synchronized void diagnose(PeerView view, MemberId leader) {
         // A follower may not know yet that this node has stepped down.
-        if (turns < PATIENT_TURNS || leader.equals(self.id())) return;
-        if (!standing.takesPart()) {
+        if (pollsWithoutLeader < GRACE_POLLS || leader.equals(self.id())) return;
+        if (!view.takesPart()) {
             // A Raft member leaves and joins again to recover. Unlike a removed member, it keeps its address meanwhile.
             if (status.get().role() == LogStatus.Role.REPAIRING
-                    && !standing.peerAddress().isEmpty()) return;
+                    && !view.peerAddress().isEmpty()) return;
             removed = true;
             conclude(self.id()
                     + " was removed from the cluster. To use this machine again, join"
                     + " with a new name and an empty directory: attune server --id NAME --data-dir DIR --join "
                     + api(leader) + " --token-file FILE. In Kubernetes, delete the pod and its data claim instead.");
-        } else if (!standing.peerAddress().equals(self.peerAddress())) {
-            conclude("the other members expect " + self.id() + " at " + standing.peerAddress() + "; telling " + leader
+        } else if (!view.peerAddress().equals(self.peerAddress())) {
+            conclude("the other members expect " + self.id() + " at " + view.peerAddress() + "; telling " + leader
                     + " that its address is " + self.peerAddress());
             Operation put = Operation.Put.of(Member.key(self.id()), self.value());
-            // Seen, or tried again, at the next turn.
+            // The next poll sees the result, or tries again.
             peers.write(leader, CommandCodec.encode(new Command.Mutate(null, put)));
         } else {
             conclude(
@@ -124,7 +127,7 @@ public final class LeaderSearch {
         return removed;
     }
 
-    /** Why there is no leader for this member; empty while nobody could tell. */
+    /** Returns why this member has no leader; empty while the reason is unknown. */
     public synchronized Optional<String> reason() {
         return reason.isEmpty() ? Optional.empty() : Optional.of(reason);
     }

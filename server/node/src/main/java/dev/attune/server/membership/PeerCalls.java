@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * What members ask of each other besides the log: a byte for the kind, then its fields. A leader that is none any more
- * answers NOT_LEADER; nothing is forwarded twice.
+ * The RPCs between members other than those of the log. A request is one byte for its kind, followed by its fields. A
+ * former leader responds with NOT_LEADER; nothing is forwarded twice.
  */
 public final class PeerCalls {
     /** The transport service of these calls. */
@@ -44,9 +44,9 @@ public final class PeerCalls {
         this.transport = transport;
     }
 
-    /** Who answers the calls of others. */
-    public interface Answers {
-        /** Proposes here and nowhere else. */
+    /** Handles the calls of other members. */
+    public interface PeerCallHandler {
+        /** Proposes a command on this member, without forwarding it. */
         CompletableFuture<byte[]> propose(byte[] command);
 
         CompletableFuture<Long> keepAlive(long leaseId);
@@ -62,13 +62,13 @@ public final class PeerCalls {
         /** Every member whose addresses are known here. */
         List<Member> members();
 
-        /** How this member sees another. */
-        PeerView standing(MemberId of);
+        /** Returns this member's view of another. */
+        PeerView viewOf(MemberId of);
 
         MemberHealth health();
     }
 
-    public void serve(Answers answers) {
+    public void serve(PeerCallHandler answers) {
         transport.serve(SERVICE, (from, message) -> {
             try {
                 return answer(answers, new Decoder(message));
@@ -79,7 +79,7 @@ public final class PeerCalls {
         });
     }
 
-    /** For a witness, which can tell how it is and nothing else. */
+    /** Serves only the health call, for a witness. */
     public void serveHealth(Supplier<MemberHealth> health) {
         transport.serve(
                 SERVICE,
@@ -126,9 +126,9 @@ public final class PeerCalls {
         return call(to, new Encoder().byteValue(MEMBERS)).thenApply(PeerCalls::readMembers);
     }
 
-    /** How {@code to} sees {@code of}. */
-    CompletableFuture<PeerView> standing(MemberId to, MemberId of) {
-        return call(to, new Encoder().byteValue(STANDING).text(of.value())).thenApply(PeerCalls::readStanding);
+    /** Fetches the view that {@code to} has of {@code of}. */
+    CompletableFuture<PeerView> viewOf(MemberId to, MemberId of) {
+        return call(to, new Encoder().byteValue(STANDING).text(of.value())).thenApply(PeerCalls::readPeerView);
     }
 
     CompletableFuture<MemberHealth> health(MemberId to) {
@@ -139,7 +139,7 @@ public final class PeerCalls {
         return transport.call(to, SERVICE, request.toArray(), TIMEOUT);
     }
 
-    private static CompletableFuture<byte[]> answer(Answers answers, Decoder in) {
+    private static CompletableFuture<byte[]> answer(PeerCallHandler answers, Decoder in) {
         int kind = in.byteValue();
         switch (kind) {
             case WRITE:
@@ -157,7 +157,7 @@ public final class PeerCalls {
             case MEMBERS:
                 return CompletableFuture.completedFuture(writeMembers(answers.members()));
             case STANDING:
-                return CompletableFuture.completedFuture(writeStanding(answers.standing(new MemberId(in.text()))));
+                return CompletableFuture.completedFuture(writePeerView(answers.viewOf(new MemberId(in.text()))));
             case HEALTH:
                 return CompletableFuture.completedFuture(HealthCodec.encode(answers.health()));
             default:
@@ -210,15 +210,15 @@ public final class PeerCalls {
         return members;
     }
 
-    private static byte[] writeStanding(PeerView standing) {
+    private static byte[] writePeerView(PeerView view) {
         return new Encoder()
-                .byteValue(standing.takesPart() ? 1 : 0)
-                .text(standing.leader().map(MemberId::value).orElse(""))
-                .text(standing.peerAddress())
+                .byteValue(view.takesPart() ? 1 : 0)
+                .text(view.leader().map(MemberId::value).orElse(""))
+                .text(view.peerAddress())
                 .toArray();
     }
 
-    private static PeerView readStanding(byte[] bytes) {
+    private static PeerView readPeerView(byte[] bytes) {
         Decoder in = new Decoder(bytes);
         boolean takesPart = in.byteValue() == 1;
         String leader = in.text();

@@ -4,10 +4,10 @@ import dev.attune.consensus.MemberId;
 import java.util.Optional;
 
 /**
- * How one member sees another.
+ * One member's view of another.
  *
- * @param takesPart whether the other votes or learns
- * @param leader whom the asked member follows; empty when it knows no more than the other
- * @param peerAddress where the asked member takes the other to be; empty when it does not know
+ * @param takesPart whether the other member is a voter or a learner
+ * @param leader the leader of the queried member; empty if it has none
+ * @param peerAddress the address that the queried member has for the other; empty if it has none
  */
 public record PeerView(boolean takesPart, Optional<MemberId> leader, String peerAddress) {}

@@ -42,7 +42,7 @@ public final class ReplicatedCluster implements ClusterOperations {
     private final ReplicatedLog log;
     private final PeerCalls peers;
     private final Keyspace keyspace;
-    private final PeerCalls.Answers own;
+    private final PeerCalls.PeerCallHandler own;
     private final Supplier<Optional<String>> alarm;
     private final String networkId;
 
@@ -51,7 +51,7 @@ public final class ReplicatedCluster implements ClusterOperations {
             ReplicatedLog log,
             PeerCalls peers,
             Keyspace keyspace,
-            PeerCalls.Answers own,
+            PeerCalls.PeerCallHandler own,
             Supplier<Optional<String>> alarm,
             String networkId) {
         this.host = host;
@@ -99,7 +99,7 @@ public final class ReplicatedCluster implements ClusterOperations {
         return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).thenApply(done -> Map.copyOf(answers));
     }
 
-    /** The identity of the data; empty before the cluster was initialised. */
+    /** Returns the cluster id; empty before the cluster is initialized. */
     public static String clusterId(StateHost host) {
         OperationResult.Range found = (OperationResult.Range)
                 Objects.requireNonNull(host.read(Operation.Range.of(KeyRange.key(ClusterBootstrap.CLUSTER_ID)))
@@ -120,8 +120,8 @@ public final class ReplicatedCluster implements ClusterOperations {
     }
 
     /**
-     * Adds a member. One that was added before and has not begun, since the answer was lost on its way, is added again;
-     * of any other the address must not change by this.
+     * Adds a member. Adding a learner again with the same address succeeds, because the first response may have been
+     * lost. Any other existing member is refused, so that its address cannot change.
      */
     private CompletableFuture<Void> add(Member member, MembershipChange addition) {
         Operation known = Operation.Range.of(KeyRange.key(Member.key(member.id())));

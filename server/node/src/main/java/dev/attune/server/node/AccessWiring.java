@@ -105,22 +105,22 @@ final class AccessWiring {
         tokens.onChanged(new TokenService.RightsListener() {
             @Override
             public void tokenRevoked(String tokenId, long revision) {
-                streams.cutToken(tokenId, revision);
+                streams.closeForToken(tokenId, revision);
             }
 
             @Override
             public void groupChanged(String group, long revision) {
-                streams.cutGroup(group, revision);
+                streams.closeForGroup(group, revision);
             }
 
             @Override
             public void unknown() {
-                streams.cutAll();
+                streams.closeAll();
             }
         });
         core.threads()
                 .timer()
-                .scheduleWithFixedDelay(() -> streams.cutEnded(clock.millis()), 1, EXPIRY_SECONDS, TimeUnit.SECONDS);
+                .scheduleWithFixedDelay(() -> streams.closeExpired(clock.millis()), 1, EXPIRY_SECONDS, TimeUnit.SECONDS);
         return streams;
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The token whose rights a facade's callers without a credential have, in a file that is replaced when the token is renewed. */
+/** The token whose permissions apply to anonymous callers of a compatibility API. Its file is replaced to renew it. */
 public final class AnonymousToken {
     private static final Logger LOG = LoggerFactory.getLogger(AnonymousToken.class);
 
@@ -16,7 +16,7 @@ public final class AnonymousToken {
     private volatile String text;
     private boolean unreadable;
 
-    /** @param text what the file holds at the start */
+    /** @param text the initial content of the file */
     public AnonymousToken(Path file, String text) {
         this.file = file;
         this.text = text;
@@ -26,7 +26,7 @@ public final class AnonymousToken {
         return text;
     }
 
-    /** While the file holds no token, the former one stays. */
+    /** Reloads the file. If it contains no token, the previous one stays in use. */
     synchronized void readAgain() {
         try {
             String found = PrivateFile.readPrivate(file);

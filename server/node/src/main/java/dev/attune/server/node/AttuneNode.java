@@ -191,7 +191,7 @@ public final class AttuneNode implements AutoCloseable {
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);
         bootstrap = new ClusterBootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
         try {
-            // First, so that a node which says that it is ready listens everywhere.
+            // These open first, so that a node that reports ready is listening on all ports.
             for (FacadeOptions each : wanted) facades.open(each);
             apiPort = listener.listen(options.http()).join();
         } catch (IOException | AttuneException e) {
@@ -212,7 +212,7 @@ public final class AttuneNode implements AutoCloseable {
                 () -> readLevel().enables(CompatibilityLevel.Behavior.MISSING_KEY_REFUSES_CLIENTS)
                         ? secretKeys.missingKeys()
                         : List.of(),
-                streams::cutAll);
+                streams::closeAll);
         core.setClientRefusal(() -> awaitsKeys ? Optional.of(MemberHealth.Upkeep.CATCHING_UP) : gate.refusal());
         core.threads().timer().scheduleWithFixedDelay(gate::runRound, 0, 1, TimeUnit.SECONDS);
     }
@@ -223,7 +223,7 @@ public final class AttuneNode implements AutoCloseable {
         core.threads().timer().scheduleWithFixedDelay(formatMarker::update, 0, 1, TimeUnit.SECONDS);
         core.setUpkeepSource(this::upkeep);
         core.seekLeader(options.self(peerPort(), apiPort));
-        // From then on the state names the members, and knows who has left.
+        // From then on, the state has the current member list.
         ready.thenRun(() -> data.members().toFile().delete());
         ready.thenRun(() -> secretKeys.startScanning(core));
         ready.thenRun(() ->
@@ -236,8 +236,8 @@ public final class AttuneNode implements AutoCloseable {
     /**
      * Starts a node; it serves as soon as a majority of its cluster does.
      *
-     * @param onFatal is called once if this member cannot go on, for instance after a failed fsync (G6): the process
-     *     should end at once
+     * @param onFatal is called once if this member cannot continue, such as after a failed fsync (G6); the process
+     *     should exit immediately
      */
     public static AttuneNode start(NodeOptions options, Consumer<Throwable> onFatal) throws IOException {
         return start(options, List.of(), Steps.DEFAULT, onFatal);
@@ -267,9 +267,9 @@ public final class AttuneNode implements AutoCloseable {
         }
     }
 
-    /** How long an administrator's token that a node wrote is accepted. */
-    public static Duration firstTokenValid() {
-        return ClusterBootstrap.FIRST_TOKEN_VALID;
+    /** Returns the lifetime of an administrator token that a node generates. */
+    public static Duration firstTokenLifetime() {
+        return ClusterBootstrap.FIRST_TOKEN_LIFETIME;
     }
 
     private ReplicatedLog startLog(StateMachine machine, AddressTable addresses, Consumer<Throwable> onFatal)
@@ -406,10 +406,10 @@ public final class AttuneNode implements AutoCloseable {
         new KvRoutes(keys).mount(table);
         new WatchRoutes(keys).mount(table);
         new LeaseRoutes(keys).mount(table);
-        table.guest(new GrpcEndpoint(
+        table.addStreamingProtocol(new GrpcEndpoint(
                 vertx,
                 streams,
-                options.http().pace(),
+                options.http().timeouts(),
                 Route.BODY_BYTES_MAX,
                 GrpcStatus::of,
                 new KvService(keys).methods()));
@@ -425,7 +425,7 @@ public final class AttuneNode implements AutoCloseable {
                 core.clusterId(), options.id().value(), VERSION, core.revision(), SESSION_CALLS_MAX);
     }
 
-    /** Tries until it worked: whoever leads initialises the cluster, then each node tells where it is. */
+    /** Retries until it succeeds: the leader initializes the cluster, and then each node stores its addresses. */
     private void prepare() {
         if (closed) return;
         CompletableFuture<Boolean> initialised;
@@ -449,7 +449,7 @@ public final class AttuneNode implements AutoCloseable {
                         else again();
                     });
         } catch (RuntimeException e) {
-            // Whatever failed here is tried again; the node does not count as ready meanwhile.
+            // Any failure is retried, and the node is not ready meanwhile.
             again();
         }
     }
@@ -472,7 +472,7 @@ public final class AttuneNode implements AutoCloseable {
         return ready.copy();
     }
 
-    /** The first port of each facade, in the order in which they were named. */
+    /** Returns the first port of each compatibility API, in the configured order. */
     public List<Integer> facadePorts() {
         return facades.ports();
     }
@@ -512,18 +512,20 @@ public final class AttuneNode implements AutoCloseable {
         return access.isAdministratorToken(file);
     }
 
-    /** Saves backups from when the node is ready. */
+    /** Starts scheduled backups once the node is ready. */
     public void saveBackups(BackupOptions wanted) {
         ready.thenRun(() -> {
             var schedule = new BackupSchedule(wanted, options.id().value(), core.clusterId(), this::writeNewest, clock);
             backups = Optional.of(schedule);
             core.threads()
                     .backups()
-                    .scheduleWithFixedDelay(schedule::turn, 0, BackupSchedule.TURN_SECONDS, TimeUnit.SECONDS);
+                    .scheduleWithFixedDelay(schedule::poll, 0, BackupSchedule.POLL_SECONDS, TimeUnit.SECONDS);
         });
     }
 
-    /** A node that is cut off, or whose data differs, must not pass what it has for a new backup. */
+    /**
+     * Reads linearizably first, so that a node that is cut off or has diverged cannot save its data as a new backup.
+     */
     private void writeNewest(OutputStream out) throws IOException {
         new KeyspaceClient(core.keyspace()).one(ClusterBootstrap.CLUSTER_ID, ReadLevel.LINEARIZABLE);
         core.cluster().writeBackup(out);
@@ -533,7 +535,7 @@ public final class AttuneNode implements AutoCloseable {
         return new MemberHealth.Upkeep(
                 clock.millis(),
                 core.notCurrent().orElse(""),
-                renewal.firstEndMillis(),
+                renewal.earliestExpiryMillis(),
                 backups.map(BackupSchedule::state).orElse(MemberHealth.Backups.NONE),
                 Optional.of(secretKeys.keys().fingerprints()),
                 restoredClients.countRefusingHosts(),
@@ -548,32 +550,34 @@ public final class AttuneNode implements AutoCloseable {
         facades.renewTls();
     }
 
-    /** Takes certificate files that were replaced into use at once; otherwise the node looks now and then. */
+    /** Reloads replaced certificate files now, instead of at the next periodic check. */
     public void renewCertificates() {
-        renewal.look();
+        renewal.poll();
     }
 
-    /** Where clients connect. */
+    /** Returns the port for clients. */
     public int apiPort() {
         return apiPort;
     }
 
-    /** Where members connect. */
+    /** Returns the port for other members. */
     public int peerPort() {
         return transport.listening().getPort();
     }
 
-    /** Where the first administrator's token lies on the node that initialised the cluster. */
+    /** Returns the file that has the first administrator token on the node that initialized the cluster. */
     public Path tokenFile() {
         return DataDirectory.tokenFile(options.dataDirectory());
     }
 
-    /** What lies below the API, for tests and embedding. */
+    /** Returns the layer below the API, for tests and embedding. */
     public NodeCore core() {
         return core;
     }
 
-    /** Stops accepting, hands leadership over, lets running requests end, then closes everything. Idempotent. */
+    /**
+     * Stops accepting connections, drains running requests, transfers leadership, then closes everything. Idempotent.
+     */
     @Override
     public void close() {
         if (closed) return;
@@ -598,7 +602,7 @@ public final class AttuneNode implements AutoCloseable {
         }
     }
 
-    /** Every call of the protocols beside REST, for the tests that must cover all. */
+    /** Returns the calls of the streaming protocols, for tests that must cover all of them. */
     public Set<String> streamingCalls() {
         return listener.streamingCalls();
     }

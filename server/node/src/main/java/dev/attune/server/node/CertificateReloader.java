@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes certificate files that were replaced into use, without a restart; an unusable file is logged once. */
+/** Reloads replaced certificate files without a restart. An unusable file is logged once. */
 final class CertificateReloader {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
-    private static final long LOOK_SECONDS = 30;
+    private static final long POLL_SECONDS = 30;
 
     private final List<Watched> all = new ArrayList<>();
-    // Of the certificates in use, which need not be those in the files.
-    private final Map<String, Instant> ends = new ConcurrentHashMap<>();
+    // The expiry times of the certificates in use, which may differ from those in the files.
+    private final Map<String, Instant> expiryTimes = new ConcurrentHashMap<>();
 
-    /** Takes the files into use. */
+    /** Activates the current files. */
     interface Use {
         void take() throws IOException;
     }
@@ -47,32 +47,32 @@ final class CertificateReloader {
                     new CertificateFiles(tls.certificate(), tls.key(), tls.authority()),
                     transport::renewTls));
         }
-        for (Watched each : all) ends.put(each.what, each.files.end());
+        for (Watched each : all) expiryTimes.put(each.what, each.files.end());
     }
 
-    /** When the first certificate in use ends, in milliseconds since 1970; 0 without any. */
-    long firstEndMillis() {
-        return ends.values().stream().mapToLong(Instant::toEpochMilli).min().orElse(0);
+    /** Returns the earliest expiry time of the certificates in use, in epoch milliseconds; 0 if there are none. */
+    long earliestExpiryMillis() {
+        return expiryTimes.values().stream().mapToLong(Instant::toEpochMilli).min().orElse(0);
     }
 
-    /** Looks now and then. */
+    /** Starts checking the files periodically. */
     void start(NodeThreads threads) {
         if (all.isEmpty()) return;
-        Runnable aside = () -> threads.workers().execute(this::look);
-        threads.timer().scheduleWithFixedDelay(aside, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        Runnable aside = () -> threads.workers().execute(this::poll);
+        threads.timer().scheduleWithFixedDelay(aside, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Looks now; blocks for as long as reading small files takes. */
-    synchronized void look() {
+    /** Checks the files now. Blocks while it reads and activates them. */
+    synchronized void poll() {
         for (Watched each : all) {
             try {
                 if (!each.files.replaced()) continue;
                 Instant end = each.files.end();
                 each.use.take();
-                ends.put(each.what, end);
+                expiryTimes.put(each.what, end);
                 LOG.info("event=certificate-renewed option={} file={}", each.what, each.certificate);
             } catch (IOException | RuntimeException e) {
-                // The former certificate serves on; a node must not end for the new one.
+                // The previous certificate stays in use: a bad new one must not stop the node.
                 LOG.warn(
                         "event=certificate-refused option={} reason=\"{}\" next=\"the former one stays in use\"",
                         each.what,

@@ -36,16 +36,16 @@ final class FacadeListeners {
         this.services = services;
     }
 
-    /** The first of each that is open. */
+    /** Returns the first port of each open compatibility API. */
     List<Integer> ports() {
         return List.copyOf(ports);
     }
 
-    /** Opens the ports of one. */
+    /** Opens the ports of one compatibility API. */
     void open(FacadeOptions facade) throws IOException {
         HttpOptions http = facade.http();
         Authorizer callers = facade.anonymousToken()
-                .<Authorizer>map(token -> new RightsForAll(services.authorizer(), token))
+                .<Authorizer>map(token -> new AnonymousTokenAuthorizer(services.authorizer(), token))
                 .orElse(services.authorizer());
         Map<Integer, RouteTable> tables;
         try {
@@ -97,8 +97,8 @@ final class FacadeListeners {
                 listeners.stream().map(each -> each.shutdown(drain)).toArray(CompletableFuture[]::new));
     }
 
-    /** Gives callers without a credential the rights of a token. */
-    private record RightsForAll(Authorizer authorizer, AnonymousToken token) implements Authorizer {
+    /** Gives callers without a credential the permissions of a token. */
+    private record AnonymousTokenAuthorizer(Authorizer authorizer, AnonymousToken token) implements Authorizer {
         @Override
         public CompletableFuture<Principal> authenticate(Optional<String> bearerToken) {
             return authorizer.authenticate(bearerToken.or(() -> Optional.of(token.text())));

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a node listens for the clients of another config server.
+ * The options of one compatibility API.
  *
- * @param http its first listener; on port 0 a free one is taken
+ * @param http the options of its first listener; port 0 selects a free port
  * @param settings a value for each of the protocol's settings
- * @param anonymousToken whose rights callers without a credential have; empty when they have none
+ * @param anonymousToken the token for callers without a credential; empty if they have no permissions
  */
 public record FacadeOptions(
         ForeignProtocol protocol,

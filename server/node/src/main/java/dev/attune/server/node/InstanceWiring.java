@@ -47,7 +47,7 @@ final class InstanceWiring implements InstancePeers, VotePeers {
                 core.host().memory());
         announcer = new InstanceAnnouncer(
                 local, core.keyspace(), core.leases(), core.replica().isReplica(), () -> System.nanoTime() / 1_000_000);
-        core.countsInstances(local::connected);
+        core.setInstanceCounter(local::connected);
         transport.serve(
                 SERVICE,
                 (from, message) -> directory.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));

@@ -33,7 +33,7 @@ final class LogStart {
 
     private LogStart() {}
 
-    /** @param others the members this node knows of beside itself */
+    /** @param others the other members that this node knows */
     static ReplicatedLog start(
             NodeOptions options,
             DataDirectory data,
@@ -95,7 +95,7 @@ final class LogStart {
                 onFatal);
     }
 
-    /** @param loneSurvivorHelps whether of two members one can bring back the other */
+    /** @param loneSurvivorHelps whether one member of a two-member cluster can recover the other */
     private static FirstStart.Settings settings(
             NodeOptions options, DataDirectory data, Membership initial, boolean loneSurvivorHelps) {
         return new FirstStart.Settings(
@@ -107,7 +107,7 @@ final class LogStart {
                 loneSurvivorHelps);
     }
 
-    /** Writes the engine's files of a member whose state came from elsewhere. */
+    /** Writes the engine's initial files for a restored state. */
     static void seed(NodeOptions options, StateMachine.Frozen state, long term) throws IOException {
         Engine engine = options.consensus().engine();
         Path directory = DataDirectory.log(options.dataDirectory(), engine);

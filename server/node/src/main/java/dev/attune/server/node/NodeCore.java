@@ -60,7 +60,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** The replicated part of a node, without its network listener: what every protocol is a layer over. */
+/** The replicated part of a node, without its listeners. Every protocol is a layer on top of it. */
 public final class NodeCore implements AutoCloseable {
     private static final long HASH_CHECK_SECONDS = 15;
     private static final Duration RECENT = Duration.ofMinutes(5);
@@ -95,12 +95,12 @@ public final class NodeCore implements AutoCloseable {
     }
 
     /**
-     * What a core stands on.
+     * The dependencies of a {@link NodeCore}.
      *
-     * @param networkId what members name each other before they talk
-     * @param directory where this member's data lies
-     * @param room of its disk
-     * @param onFatal is called if this member cannot go on; the process should end
+     * @param networkId the id that members compare when they connect
+     * @param directory this member's data directory
+     * @param room the free space on its disk
+     * @param onFatal called if this member cannot continue; the process should exit
      */
     public record Parts(
             MemberId self,
@@ -169,7 +169,7 @@ public final class NodeCore implements AutoCloseable {
                         new FullHeapRule(host, FullHeapRule.indexBytesMax()),
                         replica));
         leases = new NodeLeases(host, log, peers, clock, threads.readers());
-        Answers answers = new Answers(leases, parts.addresses());
+        LocalCallHandler answers = new LocalCallHandler(leases, parts.addresses());
         cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, this::findAlarm, parts.networkId());
         loads = new NodeLoadCache(cluster, threads.readers());
         peers.serve(answers);
@@ -189,23 +189,23 @@ public final class NodeCore implements AutoCloseable {
         LeaderLog leaders = new LeaderLog();
         threads.timer().scheduleWithFixedDelay(() -> leaders.observe(log.status()), 1, 1, TimeUnit.SECONDS);
         FullDiskMonitor disk = new FullDiskMonitor(parts.room(), log);
-        threads.timer().scheduleWithFixedDelay(disk::look, 1, FullDiskMonitor.EVERY_SECONDS, TimeUnit.SECONDS);
+        threads.timer().scheduleWithFixedDelay(disk::poll, 1, FullDiskMonitor.EVERY_SECONDS, TimeUnit.SECONDS);
         DiskReclaim space = new DiskReclaim(host, log);
         threads.timer()
                 .scheduleWithFixedDelay(
-                        space::look, DiskReclaim.EVERY_SECONDS, DiskReclaim.EVERY_SECONDS, TimeUnit.SECONDS);
+                        space::poll, DiskReclaim.EVERY_SECONDS, DiskReclaim.EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Starts everything; ends with an exception when the engine cannot. */
+    /** Starts the core. Throws if the consensus engine cannot start. */
     public static NodeCore start(Parts parts) throws IOException {
         return new NodeCore(parts);
     }
 
-    /** Asks the others whenever no leader is heard of; called once, when it is known where this member is found. */
+    /** Starts the {@link LeaderSearch}. Call this once, when this member's addresses are known. */
     void seekLeader(Member found) {
         LeaderSearch seeking = new LeaderSearch(log::status, peers, addresses, found);
         search = Optional.of(seeking);
-        threads.timer().scheduleWithFixedDelay(() -> seeking.turn(replica.staleMillis() > 0), 1, 1, TimeUnit.SECONDS);
+        threads.timer().scheduleWithFixedDelay(() -> seeking.poll(replica.staleMillis() > 0), 1, 1, TimeUnit.SECONDS);
     }
 
     public Keyspace keyspace() {
@@ -242,7 +242,7 @@ public final class NodeCore implements AutoCloseable {
         return log.status();
     }
 
-    /** The identity of the data; empty before the cluster was initialised. */
+    /** Returns the cluster id; empty before the cluster is initialized. */
     public String clusterId() {
         return ReplicatedCluster.clusterId(host);
     }
@@ -263,7 +263,7 @@ public final class NodeCore implements AutoCloseable {
         return host.inspect(Store::compactedRevision);
     }
 
-    /** Why the node does not serve; empty when it does. */
+    /** Returns why the node is not ready; empty if it is. */
     public Optional<String> notReady() {
         return findReplicationProblem().or(this::findClientRefusal);
     }
@@ -335,12 +335,12 @@ public final class NodeCore implements AutoCloseable {
         return host;
     }
 
-    /** Sets who counts the instances that are connected here. */
-    void countsInstances(IntSupplier counter) {
+    /** Sets the source of the number of connected instances. */
+    void setInstanceCounter(IntSupplier counter) {
         instances = counter;
     }
 
-    /** Sets who knows what an operator has to look after here. */
+    /** Sets the source of this node's maintenance status. */
     void setUpkeepSource(Supplier<MemberHealth.Upkeep> source) {
         upkeep = source;
     }
@@ -365,7 +365,7 @@ public final class NodeCore implements AutoCloseable {
         return threads;
     }
 
-    int writesUnderWay() {
+    int writesInFlight() {
         return keyspace.inFlight();
     }
 
@@ -407,7 +407,7 @@ public final class NodeCore implements AutoCloseable {
         });
     }
 
-    /** Hands leadership to another voter when this member leads and there is one; completes when that is tried. */
+    /** Transfers leadership if this member is the leader and another voter exists. Completes after the attempt. */
     CompletableFuture<Void> stepDown() {
         LogStatus now = log.status();
         if (!now.isLeader()) return CompletableFuture.completedFuture(null);
@@ -418,10 +418,12 @@ public final class NodeCore implements AutoCloseable {
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    /** Stops taking part and closes the state; what was not yet written out is applied again from the log. */
+    /**
+     * Stops the log and closes the state. Changes that were not flushed are replayed from the log at the next start.
+     */
     @Override
     public void close() {
-        // Who watches works on these threads, so nothing may come from there any more.
+        // Watchers use these threads, so the watch loop must stop first.
         watches.close();
         threads.close();
 
@@ -429,11 +431,11 @@ public final class NodeCore implements AutoCloseable {
         host.close();
     }
 
-    private final class Answers implements PeerCalls.Answers {
+    private final class LocalCallHandler implements PeerCalls.PeerCallHandler {
         private final NodeLeases leases;
         private final AddressTable addresses;
 
-        private Answers(NodeLeases leases, AddressTable addresses) {
+        private LocalCallHandler(NodeLeases leases, AddressTable addresses) {
             this.leases = leases;
             this.addresses = addresses;
         }
@@ -474,7 +476,7 @@ public final class NodeCore implements AutoCloseable {
         }
 
         @Override
-        public PeerView standing(MemberId of) {
+        public PeerView viewOf(MemberId of) {
             LogStatus now = log.status();
             String address = addresses.all().stream()
                     .filter(each -> each.id().equals(of))

@@ -32,7 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What a node measures. Reads the disk, so it is not for an event loop. */
+/** Collects a node's metrics. It reads the disk, so it must not run on an event loop. */
 record NodeMetrics(
         NodeCore core,
         DataDirectory data,
@@ -44,7 +44,7 @@ record NodeMetrics(
         DescriptorLimit connections,
         NotificationMetrics notifications,
         List<Consumer<MetricsText>> others) {
-    /** Tokens that live no longer are meant to end: those of logins, and the first administrator's. */
+    /** Tokens with at most this lifetime are meant to expire: those of logins, and the first administrator token. */
     private static final long SHORT_LIVED_MILLIS = Duration.ofDays(1).toMillis();
 
     /** Mounts the health checks and the metrics endpoint. */
@@ -98,7 +98,7 @@ record NodeMetrics(
     private void work(MetricsText out) {
         requests.writeTo(out);
         core.writeTimes().writeTo(out.family("attune_write_seconds", "histogram", "Time until a write is applied"), "");
-        out.gauge("attune_writes_in_flight", "Writes under way at this node", core.writesUnderWay());
+        out.gauge("attune_writes_in_flight", "Writes under way at this node", core.writesInFlight());
         out.counter("attune_writes_refused_total", "Writes refused by admission control", core.writesRefused());
         out.gauge("attune_watchers", "Open watches", core.watcherCount());
         out.gauge("attune_watchers_behind", "Watches that lack changes", core.watchersBehind());
@@ -152,7 +152,7 @@ record NodeMetrics(
         out.gauge("attune_heap_index_max_bytes", "From there on new keys are refused", FullHeapRule.indexBytesMax());
     }
 
-    /** What is removed meanwhile counts as nothing. */
+    /** Returns the size of a file tree. Files that are deleted meanwhile count as 0. */
     private static long bytes(File file) {
         File[] within = file.listFiles();
         return within == null

@@ -8,7 +8,7 @@ import dev.attune.transport.NettyPeerTransport;
 import dev.attune.transport.PeerOptions;
 import java.io.IOException;
 
-/** Opens a node's ports, and says which option names one that cannot be had. */
+/** Opens a node's ports. If one cannot be bound, the error names the option that sets it. */
 final class PortBinder {
     private static final String HINT =
             ". When another node runs on this machine, give each its own --listen," + " --peer-listen and --data-dir.";
@@ -29,7 +29,7 @@ final class PortBinder {
         }
     }
 
-    /** Why clients cannot be listened for. */
+    /** Returns the error for a client port that cannot be bound. */
     static IOException refused(HttpOptions http, Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         return new IOException(

@@ -43,11 +43,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a data directory for a member of a new cluster out of a backup (O2): all data and its revisions as they were,
- * with an identity and members of its own, so that neither nodes nor clients take it for the old cluster.
+ * Creates the data directory for a member of a new cluster from a backup (O2). Data and revisions are preserved. The
+ * identity and members are new, so that neither nodes nor clients mistake it for the old cluster.
  *
- * <p>Each member of a cluster of several is restored from the same file with the same list of peers. All that differs
- * from the backup follows from these, so the members begin with equal states (G8). The first leader then chooses the cluster id, which must differ if the same backup is restored again.
+ * <p>Each member of a multi-node cluster is restored from the same file with the same peer list. Every change to the
+ * backup is derived from these, so the members start with equal states (G8). The first leader then chooses the cluster
+ * id, which must differ if the same backup is restored again.
  */
 public final class Restore {
     private static final int PREDECESSORS_MAX = 8;
@@ -55,11 +56,11 @@ public final class Restore {
     private Restore() {}
 
     /**
-     * What was restored.
+     * The result of a restore.
      *
-     * @param from the cluster that the backup is of
-     * @param clusterId the new cluster; empty if its first leader will choose the id
-     * @param revision the newest revision; after the backup's come the new identity and the aborts of open votes
+     * @param from the id of the backup's cluster
+     * @param clusterId the id of the new cluster; empty if its first leader will choose it
+     * @param revision the newest revision, including the writes for the new identity and the aborts of open votes
      */
     public record Restored(String from, String clusterId, long revision) {
         /** Returns the line that reports the restore. */
@@ -70,11 +71,11 @@ public final class Restore {
     }
 
     /**
-     * Checks the whole backup, then writes; the directory gets its identity last, so that one that was not finished is
+     * Verifies the whole backup, then restores it. The identity is written last, so that an unfinished directory is
      * never used.
      *
-     * @throws AttuneException FAILED_PRECONDITION when the data directory holds anything
-     * @throws DamagedSnapshotException when the backup is not as it was written; nothing was made then
+     * @throws AttuneException FAILED_PRECONDITION if the data directory is not empty
+     * @throws DamagedSnapshotException if the backup is corrupt; nothing is created then
      */
     public static Restored into(NodeOptions options, Path backup) throws IOException {
         Path directory = options.dataDirectory();
@@ -154,7 +155,7 @@ public final class Restore {
         return new Restored(header.clusterId(), clusterId, revision);
     }
 
-    /** A witness has nothing to restore; it only has to know which cluster it is of. */
+    /** A witness has no data to restore, and needs only the identity of its cluster. */
     private static Restored witness(NodeOptions options, SnapshotHeader header) throws IOException {
         String networkId = networkId(options, header);
         new NodeIdentity(options.id(), networkId, options.consensus().engine(), true, false)
@@ -162,10 +163,10 @@ public final class Restore {
         return new Restored(header.clusterId(), "", 0);
     }
 
-    /** Other than that of the old cluster, even with the same addresses. */
+    /** Returns a network id that differs from the old cluster's, even with the same addresses. */
     private static String networkId(NodeOptions options, SnapshotHeader header) {
         if (options.peers().isEmpty()) return UUID.randomUUID().toString();
-        return named(DataDirectory.begun(options) + " from " + header.clusterId() + " at " + header.index());
+        return named(DataDirectory.describeInitialCluster(options) + " from " + header.clusterId() + " at " + header.index());
     }
 
     private static String named(String text) {
@@ -236,7 +237,7 @@ public final class Restore {
 
         @Override
         public void close() {
-            // The maker closes it.
+            // Its creator closes it.
         }
     }
 }

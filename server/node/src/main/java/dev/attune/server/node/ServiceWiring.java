@@ -65,7 +65,7 @@ import java.time.Clock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Puts the services of the configuration centre together over one keyspace. */
+/** Creates a node's services on top of one keyspace, and mounts their routes. */
 final class ServiceWiring {
     private final NodeCore core;
     private final KeyspaceClient reads;

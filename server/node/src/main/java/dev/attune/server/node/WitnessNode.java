@@ -38,13 +38,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node that votes and keeps no data. On its disk lies the part of the log that others may still need; its port says
- * that it is up, and for everything else where to go instead. Started and closed by one thread.
+ * A node that votes and stores no data. Its disk has only the part of the log that others may still need. Its port
+ * serves a liveness check, and refers all other requests to other nodes. Started and closed by one thread.
  */
 public final class WitnessNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WitnessNode.class);
     private static final long TICK_MILLIS = 500;
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(3);
 
     private final NodeOptions options;
     private final AddressTable addresses = new AddressTable();
@@ -81,7 +81,7 @@ public final class WitnessNode implements AutoCloseable {
         threads = new NodeThreads(options.id().value());
         vertx = VertxStart.vertx(DescriptorLimit.ofProcess(0));
         RouteTable table = new RouteTable();
-        new WitnessRoutes(this::elsewhere).mount(table);
+        new WitnessRoutes(this::describeRedirect).mount(table);
         // Tokens are data, so a witness cannot authenticate anybody, and refuses all.
         listener = new HttpListener(
                 vertx, table, token -> CompletableFuture.completedFuture(Principal.ANONYMOUS), new LiveStreams());
@@ -98,9 +98,9 @@ public final class WitnessNode implements AutoCloseable {
     }
 
     /**
-     * Starts a witness; it votes as soon as it hears of the others.
+     * Starts a witness, which votes as soon as it reaches the other members.
      *
-     * @param onFatal is called once if this member cannot go on: the process should end at once
+     * @param onFatal called once if this member cannot continue; the process should exit immediately
      */
     public static WitnessNode start(NodeOptions options, Consumer<Throwable> onFatal) throws IOException {
         return new WitnessNode(options, onFatal);
@@ -112,7 +112,7 @@ public final class WitnessNode implements AutoCloseable {
         var upkeep = new MemberHealth.Upkeep(
                 System.currentTimeMillis(),
                 now.leader().isEmpty() ? "no leader" : "",
-                renewal.firstEndMillis(),
+                renewal.earliestExpiryMillis(),
                 MemberHealth.Backups.NONE);
         return new MemberHealth(
                 now.committedIndex(),
@@ -125,8 +125,8 @@ public final class WitnessNode implements AutoCloseable {
                 upkeep);
     }
 
-    /** Why this node does not serve, and which do. */
-    private String elsewhere() {
+    /** Returns a message that says why this node serves no clients, and which nodes do. */
+    private String describeRedirect() {
         List<Member> others = addresses.all().stream()
                 .filter(each -> !each.id().equals(options.id()))
                 .toList();
@@ -141,17 +141,17 @@ public final class WitnessNode implements AutoCloseable {
         return options.id() + " is a witness: it votes and keeps no data. Connect to " + where + ".";
     }
 
-    /** Learns where the others are, and sees to it that they know where this node is. */
+    /** Fetches the other members' addresses, and stores this node's own if necessary. */
     private void tick() {
         LogStatus now = log.status();
-        Optional<MemberId> asked = now.leader().or(this::anybody);
+        Optional<MemberId> asked = now.leader().or(this::pickOtherMember);
         if (asked.isEmpty()) return;
         peers.members(asked.get()).whenComplete((members, failure) -> {
-            if (failure == null) learnt(members, now.leader());
+            if (failure == null) updateMembers(members, now.leader());
         });
     }
 
-    private Optional<MemberId> anybody() {
+    private Optional<MemberId> pickOtherMember() {
         List<MemberId> others = addresses.all().stream()
                 .map(Member::id)
                 .filter(id -> !id.equals(options.id()))
@@ -160,7 +160,7 @@ public final class WitnessNode implements AutoCloseable {
         return Optional.of(others.get((int) Long.remainderUnsigned(System.nanoTime() >>> 20, others.size())));
     }
 
-    private void learnt(List<Member> members, Optional<MemberId> leader) {
+    private void updateMembers(List<Member> members, Optional<MemberId> leader) {
         Member self = options.self(peerPort(), apiPort);
         for (Member each : members) if (!each.id().equals(options.id())) addresses.learn(each);
         try {
@@ -174,7 +174,7 @@ public final class WitnessNode implements AutoCloseable {
             return;
         }
         Operation put = Operation.Put.of(Member.key(self.id()), self.value());
-        // Seen, or tried again, at the next turn.
+        // The next tick sees the result, or tries again.
         peers.write(leader.get(), CommandCodec.encode(new Command.Mutate(null, put)));
     }
 
@@ -188,24 +188,24 @@ public final class WitnessNode implements AutoCloseable {
         return log.status();
     }
 
-    /** Takes certificate files that were replaced into use at once. */
+    /** Reloads replaced certificate files now. */
     public void renewCertificates() {
-        renewal.look();
+        renewal.poll();
     }
 
-    /** Where it says that it is up. */
+    /** Returns the port of the health checks. */
     public int apiPort() {
         return apiPort;
     }
 
-    /** Where members connect. */
+    /** Returns the port for other members. */
     public int peerPort() {
         return transport.listening().getPort();
     }
 
     @Override
     public void close() {
-        await(listener.shutdown(PATIENCE));
+        await(listener.shutdown(SHUTDOWN_TIMEOUT));
         threads.close();
         log.close();
         transport.close();
@@ -214,7 +214,7 @@ public final class WitnessNode implements AutoCloseable {
 
     private static void await(CompletableFuture<Void> step) {
         try {
-            step.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            step.get(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -10,12 +10,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * How a node agrees with the others.
+ * The options of a node's consensus engine.
  *
- * @param electionTimeout how long a silent leader is waited for
- * @param quorums who decides in a new cluster, on all its nodes the same; empty for a majority. Paxos only
- * @param witnesses the nodes of a new cluster that vote and keep no data, on all its nodes the same; or the node that
- *     joins as one. Paxos only
+ * @param electionTimeout how long to wait for an unresponsive leader
+ * @param quorums the quorum system of a new cluster, the same on all nodes; empty for a majority. Paxos only
+ * @param witnesses the nodes of a new cluster that vote and store no data, the same on all nodes, or the node that
+ *     joins as a witness. Paxos only
  */
 public record ConsensusOptions(
         Engine engine,
@@ -31,7 +31,7 @@ public record ConsensusOptions(
             throw new IllegalArgumentException("quorums: " + quorums.get() + " (expected: none with " + engine + ")");
     }
 
-    /** Without witnesses. */
+    /** Creates options without witnesses. */
     public ConsensusOptions(Engine engine, Duration electionTimeout, Optional<QuorumSystem> quorums) {
         this(engine, electionTimeout, quorums, new TreeSet<>(), Placement.NONE);
     }
@@ -41,7 +41,6 @@ public record ConsensusOptions(
         return new ConsensusOptions(Engine.RAFT, Duration.ofSeconds(1), Optional.empty());
     }
 
-    /** The same by other quorums. */
     public ConsensusOptions withQuorums(QuorumSystem other) {
         return new ConsensusOptions(engine, electionTimeout, Optional.of(other), witnesses, placement);
     }

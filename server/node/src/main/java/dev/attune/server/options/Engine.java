@@ -4,12 +4,14 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What members agree by; all members of a cluster use the same. Names are stable on disk and command line. */
+/** The consensus engine, which all members of a cluster share. The names are stable on disk and on the command line. */
 public enum Engine {
     RAFT,
     PAXOS;
 
-    /** The engine of this name, in lower case; {@link IllegalArgumentException} names those there are. */
+    /**
+     * Returns the engine with this lower-case name, or throws an {@link IllegalArgumentException} that lists the names.
+     */
     public static Engine named(String name) {
         for (Engine engine : values()) if (engine.toString().equals(name)) return engine;
         throw new IllegalArgumentException("consensus: " + name + " (expected: "

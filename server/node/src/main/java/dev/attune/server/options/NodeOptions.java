@@ -12,12 +12,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Settings of one node.
+ * The options of one node.
  *
- * @param dataDirectory everything of this node lies below it; no other process may use it
+ * @param dataDirectory contains all files of this node; no other process may use it
  * @param apiAddress the address that is advertised to clients; empty for the listener's own address
- * @param peerListen where other members connect; port 0 takes a free one
- * @param peers every member of a new cluster including this one; empty for one of its own; at most this one when joining
+ * @param peerListen the listen address for other members; port 0 selects a free port
+ * @param peers every member of a new cluster, including this one; empty for a single node; at most this one when
+ *     joining
  * @param joining the response of the cluster to join; empty unless this node joins one
  * @param administratorToken the first administrator's token; empty to generate one
  * @param firstLevel the compatibility level of a new cluster
@@ -49,8 +50,8 @@ public record NodeOptions(
     /**
      * Returns this node as it is advertised to others.
      *
-     * @param peerPort where it listens for them
-     * @param apiPort where it listens for clients
+     * @param peerPort the bound port for other members
+     * @param apiPort the bound port for clients
      */
     public Member self(int peerPort, int apiPort) {
         String peerAddress = peers.stream()
@@ -62,7 +63,7 @@ public record NodeOptions(
                 id, peerAddress, apiAddress.orElseGet(() -> http.host() + ":" + apiPort), consensus.placement());
     }
 
-    /** A node of its own on loopback, on free ports when they are 0. */
+    /** Returns the options of a single node on loopback. Port 0 selects a free port. */
     public static NodeOptions single(MemberId id, Path dataDirectory, int apiPort, int peerPort) {
         return new NodeOptions(
                 id,
@@ -78,7 +79,6 @@ public record NodeOptions(
                 CompatibilityLevel.NEWEST);
     }
 
-    /** The same with another way to listen for clients. */
     public NodeOptions withHttp(HttpOptions listener) {
         return new NodeOptions(
                 id,
@@ -94,7 +94,7 @@ public record NodeOptions(
                 firstLevel);
     }
 
-    /** The same as one of the members of a new cluster. */
+    /** Returns a copy for a member of a new cluster with these members. */
     public NodeOptions withPeers(List<Member> members) {
         return new NodeOptions(
                 id,
@@ -110,7 +110,7 @@ public record NodeOptions(
                 firstLevel);
     }
 
-    /** The same by another engine. */
+    /** Returns a copy with another engine, majority quorums and no witnesses. */
     public NodeOptions withEngine(Engine engine) {
         return new NodeOptions(
                 id,
@@ -126,7 +126,6 @@ public record NodeOptions(
                 firstLevel);
     }
 
-    /** The same with another way to agree. */
     public NodeOptions withConsensus(ConsensusOptions other) {
         return new NodeOptions(
                 id,
@@ -158,7 +157,6 @@ public record NodeOptions(
                 level);
     }
 
-    /** The same with a chosen administrator's token. */
     public NodeOptions withAdministratorToken(String token) {
         return new NodeOptions(
                 id,
@@ -180,7 +178,7 @@ public record NodeOptions(
         return peers.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    /** The same, joining a running cluster as a learner. */
+    /** Returns a copy that joins a running cluster as a learner. */
     public NodeOptions joining(Joining cluster) {
         return new NodeOptions(
                 id,
@@ -196,7 +194,7 @@ public record NodeOptions(
                 firstLevel);
     }
 
-    /** The same for a node that joined before: whatever its log holds, it founds no cluster of its own. */
+    /** Returns a copy for a node that has joined before. It never creates a cluster, whatever its log contains. */
     public NodeOptions joined() {
         return joining(new Joining("", List.of(), false));
     }
@@ -204,7 +202,7 @@ public record NodeOptions(
     /**
      * A running cluster's description of itself.
      *
-     * @param returning whether this node votes there already, and so has lost what it voted for
+     * @param returning whether this node is already a voter there, which means that it has lost its disk
      */
     public record Joining(String networkId, List<Member> members, boolean returning) {
         public Joining {

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** How the members of a new cluster decide, as an operator writes it: see {@link #parse}. */
+/** Parses the {@code --quorum} option of a new cluster. */
 public final class Quorums {
     private static final String WEIGHTS = "weights:";
     private static final String FLEXIBLE = "flexible:";
@@ -15,12 +15,12 @@ public final class Quorums {
     private Quorums() {}
 
     /**
-     * {@code majority}; {@code weights:n1=2,n2=1,n3=1}, every voter with its weight, where more than half of the weight
-     * decides; or {@code flexible:E/C}, where E voters elect a leader and C choose a value.
+     * Parses one of three forms: {@code majority}; {@code weights:n1=2,n2=1,n3=1}, which lists every voter and requires
+     * more than half of the weight; or {@code flexible:E/C}, where E voters elect a leader and C choose a value.
      *
-     * @return empty for a majority, which is what a cluster begins with
-     * @throws IllegalArgumentException for anything else, for voters that are not {@code voters}, and when two quorums
-     *     might not meet
+     * @return empty for a majority, which is the default
+     * @throws IllegalArgumentException for any other form, for voters other than {@code voters}, and if two quorums
+     *     might not intersect
      */
     public static Optional<QuorumSystem> parse(String text, SortedSet<MemberId> voters) {
         if (text.equals("majority")) return Optional.empty();

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch or subscription of a session. It takes messages while the client's credit and the session's buffer have
- * room, and refuses otherwise, so a slow client holds none of the server's memory beyond that (W11).
+ * One watch or subscription of a session. It accepts messages while the client has credit and the session's buffer has
+ * space, and refuses them otherwise. A slow client therefore holds no further memory (W11).
  */
 final class Feed implements WatchSink, SubscriptionSink {
-    /** While more than this waits to be written to a client, its streams take nothing more. */
+    /** A client's streams accept no messages while this much is queued for it. */
     static final long WAITING_BYTES_MAX = 1 << 20;
 
     private final long id;
@@ -29,10 +29,10 @@ final class Feed implements WatchSink, SubscriptionSink {
     private volatile boolean closed;
     private volatile @Nullable Source source;
 
-    /** What feeds it. */
+    /** The watch or subscription that produces the messages. */
     record Source(Runnable resume, Runnable close) {}
 
-    /** @param ended called when the source said that it has ended */
+    /** @param ended called when the source reports its end */
     Feed(long id, long credit, FrameOutbox outbox, Runnable ended) {
         this.id = id;
         this.outbox = outbox;
@@ -41,7 +41,7 @@ final class Feed implements WatchSink, SubscriptionSink {
         this.eventsHead = ServerFrameCodec.eventsHead(id);
     }
 
-    /** Says where resumption goes to; messages may have been refused before. */
+    /** Sets the source, and resumes it if messages were already refused. */
     void attach(Source to) {
         source = to;
         if (closed) to.close().run();
@@ -70,7 +70,7 @@ final class Feed implements WatchSink, SubscriptionSink {
         return credit.get() > 0 && outbox.waitingBytes() < WAITING_BYTES_MAX;
     }
 
-    /** Room may come back between the look and the mark; then nobody else would see the mark, so look again. */
+    /** Checks again after setting the flag, because the buffer may drain before any other thread can see the flag. */
     private boolean refuses(Supplier<byte[]> body) {
         if (hasRoom() && outbox.hasRoom(body.get())) return false;
         refused = true;

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Frames on their way to one client. Added from any thread; written by the socket's loop, where everything that
- * gathered while the loop was busy or the last write under way becomes one message.
+ * The queue of frames for one client. Any thread may add frames. The socket's event loop writes them, and batches those
+ * that accumulated while it was busy or writing into one message.
  */
 final class FrameOutbox {
     private final ServerWebSocket socket;
@@ -77,7 +77,7 @@ final class FrameOutbox {
         loop.runOnContext(go -> drained.run());
     }
 
-    /** Bytes not yet handed to the socket, and those of the write under way. */
+    /** Returns the queued bytes, including those of the write in progress. */
     long waitingBytes() {
         return waitingBytes.get();
     }
@@ -92,7 +92,7 @@ final class FrameOutbox {
         if (scheduled.compareAndSet(false, true)) loop.runOnContext(go -> write());
     }
 
-    /** On the loop; whoever set {@link #scheduled} owns this until it is cleared. */
+    /** Runs on the event loop. The thread that set {@link #scheduled} has the only write until the flag is cleared. */
     private void write() {
         Item first = queue.poll();
         if (first == null) {

@@ -49,14 +49,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One client's connection. Frames are handled on the socket's loop, answers are added from any thread. */
+/** One client's connection. Frames are handled on the socket's event loop, and any thread may add responses. */
 final class ServerSession implements ClientFrame.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(ServerSession.class);
 
-    /** While more than this waits for the client to read, nothing more is read from it. */
+    /** Reading from a client pauses while more than this is queued for it. */
     private static final long WAITING_BYTES_PAUSE = 8 << 20;
 
-    /** A client that asks for more than it reads is cut off at this. */
+    /** A client is disconnected when more than this is queued for it. */
     private static final long WAITING_BYTES_MAX = 4L * SessionProtocol.SERVER_MESSAGE_BYTES_MAX;
 
     private static final long OVERLOADED_RETRY_MILLIS = 50;
@@ -190,7 +190,7 @@ final class ServerSession implements ClientFrame.Handler {
         if (!closed) frame.accept(this);
     }
 
-    /** On the loop, after a write. */
+    /** Called on the event loop after a write. */
     private void drained() {
         if (closed) return;
         long waiting = outbox.waitingBytes();
@@ -349,7 +349,7 @@ final class ServerSession implements ClientFrame.Handler {
         }
     }
 
-    /** Turns how a call ended into its frame. */
+    /** Converts the outcome of a call to its response frame. */
     @FunctionalInterface
     private interface Answer<T> {
         void answer(long id, @Nullable T result, @Nullable Throwable error);

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Mounts the session protocol. Any token may open a session; what it may do is asked per operation. */
+/** Mounts the session protocol. Any token may open a session; permissions are checked per operation. */
 public final class SessionRoutes implements Routes {
 
     private static final short STATUS_TRY_AGAIN = 1013;

@@ -20,9 +20,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What sessions are a thin layer over.
+ * The services that sessions delegate to.
  *
- * @param hello how this member introduces itself at the moment
+ * @param hello supplies this member's current hello frame
  */
 public record SessionServices(
         KeyService keys,
@@ -33,7 +33,7 @@ public record SessionServices(
         Topology topology,
         MemoryBudget memory,
         Executor workers) {
-    /** Of a member that does not tell who leads. */
+    /** Creates services that send no topology notices. */
     public SessionServices(
             KeyService keys,
             SubscriptionService subscriptions,
@@ -66,12 +66,12 @@ public record SessionServices(
             Voters voters,
             InstanceMetricSink metrics,
             BiConsumer<Principal, ClientFrame.StartFailed> startFailures) {
-        /** Heard by nobody. */
+        /** Ignores all reports. */
         public static final Fleet NONE =
                 new Fleet(InstanceRegistry.NONE, Voters.NONE, InstanceMetricSink.NONE, (caller, report) -> {});
     }
 
-    /** With instances that nobody hears. */
+    /** Creates services that ignore the reports of instances. */
     public SessionServices(
             KeyService keys, SubscriptionService subscriptions, Supplier<ServerFrame.Hello> hello, FileServices files) {
         this(keys, subscriptions, hello, files, Fleet.NONE);

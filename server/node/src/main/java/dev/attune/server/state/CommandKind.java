@@ -4,7 +4,7 @@ import dev.attune.model.wire.MalformedException;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;
 
-/** What a host needs to know of an encoded command. */
+/** Classifies encoded commands for the {@link StateHost}. */
 final class CommandKind {
     /** Longer commands are not about leases, so most commands are not decoded twice. */
     private static final int LEASE_BYTES_MAX = 32;

@@ -4,11 +4,11 @@ import dev.attune.consensus.ReplicatedLog;
 import dev.attune.store.Store;
 
 /**
- * Gives the disk back what was forgotten: the state's file is rewritten a little at a time, and once much was forgotten
- * a new snapshot takes the place of an old one and of the log before it.
+ * Reclaims disk space after compaction. The state file is rewritten incrementally. After a large compaction, a new log
+ * snapshot replaces the old one and the log before it.
  */
 public final class DiskReclaim {
-    /** How often to look. */
+    /** The interval of {@link #poll}. */
     public static final long EVERY_SECONDS = 5;
 
     private static final long WORTH_BYTES_MIN = 16L << 20;
@@ -24,12 +24,12 @@ public final class DiskReclaim {
     }
 
     /** Called by one thread at a time. */
-    public void look() {
+    public void poll() {
         long forgotten = host.inspect(Store::forgottenBytes);
         // A restored store counts from 0.
         if (forgotten < seen) seen = 0;
         host.reclaim();
-        // A snapshot writes all there is, which must be worth it.
+        // A log snapshot writes the whole state, so it must free at least as much.
         if (forgotten - seen >= Math.max(WORTH_BYTES_MIN, host.inspect(Store::storedBytes))) {
             seen = forgotten;
             // The engines keep the log since the snapshot before the newest one.
@@ -37,7 +37,7 @@ public final class DiskReclaim {
         }
         if (snapshots == 0) return;
         snapshots--;
-        // One that fails is made by the engine in its time.
+        // After a failure, the engine takes the snapshot on its own schedule.
         log.snapshot().exceptionally(failure -> 0L);
     }
 }

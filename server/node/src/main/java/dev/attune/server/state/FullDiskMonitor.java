@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member whose disk is almost full says so, and hands leadership on while it leads: it would refuse every write, and
- * another may have room. One without room hands it on again, so it goes round until there is some; each member does so
- * once a minute at most, since reads wait for every election.
+ * Logs when the disk is almost full, and transfers leadership, because this leader would refuse every write. Leadership
+ * rotates until it reaches a member with free space. Each member transfers it at most once a minute, because reads wait
+ * for every election.
  */
 public final class FullDiskMonitor {
-    /** How often to look; a member that is handed leadership serves at least as long. */
+    /** The interval of {@link #poll}. */
     public static final long EVERY_SECONDS = 10;
 
-    private static final int LOOKS_BETWEEN = 6;
+    private static final int POLLS_BETWEEN_TRANSFERS = 6;
 
     private static final Logger LOG = LoggerFactory.getLogger(FullDiskMonitor.class);
     private static final long START_BYTES = 64L << 20;
@@ -37,7 +37,7 @@ public final class FullDiskMonitor {
     }
 
     /** Called by one thread at a time. */
-    public void look() {
+    public void poll() {
         boolean low = room.low();
         if (low && !reported)
             LOG.warn("event=disk-almost-full effect=\"writes are refused\" reason=\"{}\"", room.message());
@@ -46,7 +46,7 @@ public final class FullDiskMonitor {
         if (waiting > 0) waiting--;
         LogStatus status = log.status();
         if (!low || waiting > 0 || !status.isLeader()) return;
-        waiting = LOOKS_BETWEEN;
+        waiting = POLLS_BETWEEN_TRANSFERS;
         next(status).ifPresent(to -> log.transferLeadership(to).exceptionally(refused -> null));
     }
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a leader takes while its disk is almost full: whatever gives room back, with the record of who did it, and nothing
- * that would stay.
+ * Limits the writes that a leader accepts while its disk is almost full to those that free space, and their audit
+ * records.
  */
 public final class FullDiskRule {
     // Reading the audit log first moves new records into its chain, and trimming it writes a marker.
@@ -24,7 +24,7 @@ public final class FullDiskRule {
         this.room = room;
     }
 
-    /** Refuses with {@code NO_SPACE} what there is no room for. */
+    /** Fails with {@code NO_SPACE} if the disk is almost full and the command adds data. */
     public void check(Command command) {
         if (room.low() && adds(command)) throw new AttuneException(ErrorCode.NO_SPACE, room.message());
     }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a leader takes once the index of keys has its share of the heap: no new keys. All members hold the same keys, so they would
- * run out of memory together, and again at each start.
+ * Makes the leader refuse new keys once the key index has used up its share of the heap. All members hold the same
+ * keys, so they would run out of memory together, and again at each start.
  */
 public final class FullHeapRule {
     // Caches, buffers and what a node holds without any key.
@@ -34,18 +34,21 @@ public final class FullHeapRule {
         this.indexBytesMax = indexBytesMax;
     }
 
-    /** How much the index may take in this process; the rest is for sessions, history, and room for the collector to work in. */
+    /**
+     * Returns the size limit of the index in this process. The rest of the heap is for sessions, history and garbage
+     * collection.
+     */
     public static long indexBytesMax() {
         long heap = Runtime.getRuntime().maxMemory();
         return Math.max(heap / 4, (heap - OTHER_BYTES) / 5 * 3);
     }
 
-    /** Refuses with {@code NO_SPACE} what there is no room for. */
+    /** Fails with {@code NO_SPACE} if the heap has no space for the command. */
     public void check(Command command) {
         if (command instanceof Command.GrantLease) checkLeaseCount();
         if (command instanceof Command.Mutate write) checkHistory(write.operation());
         if (host.indexBytes() < indexBytesMax || !(command instanceof Command.Mutate mutate)) return;
-        // What only deletes is taken with its audit record.
+        // A command that only deletes is accepted, with its audit record.
         if (!FullDiskRule.adds(command)
                 || !host.inspect(store -> hasPut(mutate.operation(), put -> !store.isIndexed(put.key())))) return;
         if (host.indexBytes() < indexBytesMax + indexBytesMax / RESERVE_DIVISOR

@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The state hash after each command whose index is a multiple of a stride: members under load are hardly ever at the
- * same index at the same time, but all of them pass these. Guarded by the host's lock.
+ * Records the state hash at each log index that is a multiple of the stride. Members under load are rarely at the same
+ * index at the same time, but all of them pass these. Guarded by the host's lock.
  */
 public final class HashTrail {
     private static final long STRIDE = 64;

@@ -37,7 +37,7 @@ public final class NodeThreads implements AutoCloseable {
         workers = createSharedPool("attune-work-" + node, count);
     }
 
-    /** Short periodic work; must not block. */
+    /** Returns the thread for short periodic tasks, which must not block. */
     public ScheduledExecutorService timer() {
         return timer;
     }
@@ -74,7 +74,7 @@ public final class NodeThreads implements AutoCloseable {
 
     @Override
     public void close() {
-        // Not interrupted: that would close the file of the state under everybody.
+        // No interrupts: an interrupt would close the state file for all threads.
         backups.shutdown();
         timer.shutdown();
         readers.shutdown();

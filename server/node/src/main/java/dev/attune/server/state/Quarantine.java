@@ -4,7 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Optional;
 
-/** Whether this node may serve at all: once its state differs from the majority's it may not (G8). */
+/** Stops a node from serving once its state differs from the majority's (G8). */
 public final class Quarantine {
     private Optional<String> reason = Optional.empty();
 
@@ -15,7 +15,7 @@ public final class Quarantine {
         });
     }
 
-    /** Stops serving; true for the first reason. */
+    /** Stops serving. Returns false if the node was already quarantined. */
     public synchronized boolean impose(String why) {
         if (reason.isPresent()) return false;
         reason = Optional.of(why);

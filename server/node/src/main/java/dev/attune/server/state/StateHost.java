@@ -24,8 +24,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 
 /**
- * The store as the log drives it: one writer at a time, readers from any thread, kept apart by a lock that is held for
- * one batch or one read. Listeners hear of each batch after it is readable.
+ * Hosts the store as the log's state machine. A read-write lock, held for one batch or one read, separates the single
+ * writer from readers on any thread. Listeners are notified after each batch is readable.
  */
 public final class StateHost implements StateMachine, AutoCloseable {
     private final LongAdder appliedBytes = new LongAdder();
@@ -51,7 +51,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         publish();
     }
 
-    /** Notes what others read without the lock. */
+    /** Updates the fields that are read without the lock. */
     private void publish() {
         appliedIndex = store.appliedIndex();
         revision = store.revision();
@@ -61,7 +61,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         historyBytes = store.historyBytes();
     }
 
-    /** Hears of what happens to the state. Called on an engine thread: must not block. */
+    /** Receives changes of the state. Called on an engine thread; must not block. */
     public interface Listener {
         /** A batch was applied and is readable; {@code leases} tells whether leases were granted or ended. */
         void applied(long revision, boolean leases);
@@ -165,7 +165,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         return revision;
     }
 
-    /** About how much of the heap the index of keys takes. */
+    /** Returns the approximate heap size of the key index. */
     public long indexBytes() {
         return indexBytes;
     }
@@ -184,7 +184,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         return inspect(open -> open.read(operation));
     }
 
-    /** Looks at the store while no batch is applied; {@code look} must be short and keep nothing of the store. */
+    /** Reads the store under the read lock. {@code look} must be short, and must retain no reference into the store. */
     public <R> R inspect(Function<Store, R> look) {
         lockForReading();
         try {
@@ -211,7 +211,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         lock.readLock().unlock();
     }
 
-    /** Gives back some of the disk space of what was forgotten. */
+    /** Reclaims some of the disk space of compacted history. */
     void reclaim() {
         lock.writeLock().lock();
         try {
@@ -221,7 +221,7 @@ public final class StateHost implements StateMachine, AutoCloseable {
         }
     }
 
-    /** The state hashes at indexes that every member passes, and now (G8). */
+    /** Returns the state hashes at the indexes that every member passes, and the current one (G8). */
     public List<HashTrail.Mark> marks() {
         return inspect(trail::marks);
     }

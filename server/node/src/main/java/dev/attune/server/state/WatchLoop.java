@@ -16,15 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Steps the watch hub: after each batch, and on a thread of its own for as long as there is more to deliver. It holds the
- * state's read lock for one step at a time. What others want of the hub is queued, so sinks may close their own watch.
+ * Drives the watch hub: after each batch, and on its own thread while there is more to deliver. It holds the state's
+ * read lock for one step at a time. Requests to the hub are queued, so a sink may close its own watch.
  */
 public final class WatchLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchLoop.class);
     private static final long PROGRESS_NANOS = 1_000_000_000;
     private static final long CLOSE_MILLIS_MAX = 5_000;
 
-    // More would keep the writers of a batch waiting for their answers.
+    // Notifying more watchers inline would delay the responses to the writers of a batch.
     private static final int INLINE_WATCHERS_MAX = 64;
     private static final int REQUESTS_PER_STEP = 20_000;
 
@@ -70,7 +70,7 @@ public final class WatchLoop implements AutoCloseable {
         }
     }
 
-    /** There is something new to deliver. */
+    /** Wakes the loop, because there is something new to deliver. */
     public void signal() {
         if (signalled) return;
         signalled = true;
@@ -81,7 +81,7 @@ public final class WatchLoop implements AutoCloseable {
         return watchers;
     }
 
-    /** How many watchers catch up or wait for their receiver, as of a second ago at most. */
+    /** Returns how many watchers are catching up or waiting for their receiver. The value is up to a second old. */
     public int behindCount() {
         return behind;
     }
@@ -140,7 +140,7 @@ public final class WatchLoop implements AutoCloseable {
         }
     }
 
-    /** A failure here comes from the state itself: a member that cannot read it must not go on. */
+    /** A failure here means that the state cannot be read, so the member must stop. */
     private void fail(Throwable failure) {
         LOG.error("event=watch-loop-failed", failure);
         onFatal.accept(failure);
@@ -182,7 +182,7 @@ public final class WatchLoop implements AutoCloseable {
         }
     }
 
-    /** One watch from outside the loop. */
+    /** The handle by which other threads control one watch. */
     public final class Handle implements Keyspace.Watch {
         // Written and read within steps only.
         private long id;
@@ -199,7 +199,7 @@ public final class WatchLoop implements AutoCloseable {
             return closed;
         }
 
-        /** Says that nothing newer than this node's state was acknowledged before now. */
+        /** Reports that this node has caught up with the cluster, so that a watch from a future revision is refused. */
         public void upToDate() {
             queuedTask(() -> hub.refuseAhead(id));
         }

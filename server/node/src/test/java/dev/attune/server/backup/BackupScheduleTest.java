@@ -36,11 +36,11 @@ final class BackupScheduleTest {
     }
 
     /** One turn of a node that was just started. */
-    private MemberHealth.Backups turn(String cluster, int minute, ClusterService.Backup backup) {
+    private MemberHealth.Backups poll(String cluster, int minute, ClusterService.Backup backup) {
         Clock clock = Clock.fixed(START.plusSeconds(60L * minute), ZoneOffset.UTC);
         var schedule =
                 new BackupSchedule(new BackupOptions(directory, Duration.ofHours(1), 2), "n1", cluster, backup, clock);
-        schedule.turn();
+        schedule.poll();
         return schedule.state();
     }
 
@@ -50,8 +50,8 @@ final class BackupScheduleTest {
 
     @Test
     void backups_areSavedWhenDue_andOnlyTheOldestOfTheSameClusterGo() throws IOException {
-        turn("former", 0, BackupScheduleTest::whole);
-        for (int minute : new int[] {0, 59, 60, 61, 120, 150}) turn("c", minute, BackupScheduleTest::whole);
+        poll("former", 0, BackupScheduleTest::whole);
+        for (int minute : new int[] {0, 59, 60, 61, 120, 150}) poll("c", minute, BackupScheduleTest::whole);
 
         assertThat(files())
                 .containsExactlyInAnyOrder(
@@ -64,13 +64,13 @@ final class BackupScheduleTest {
 
     @Test
     void backupThatDoesNotReadBack_isToldAndPushesNoneOut() throws IOException {
-        turn("c", 0, BackupScheduleTest::whole);
-        turn("c", 60, BackupScheduleTest::whole);
+        poll("c", 0, BackupScheduleTest::whole);
+        poll("c", 60, BackupScheduleTest::whole);
         List<String> before = files();
         var bytes = new ByteArrayOutputStream();
         whole(bytes);
 
-        MemberHealth.Backups state = turn("c", 120, out -> out.write(bytes.toByteArray(), 0, bytes.size() - 1));
+        MemberHealth.Backups state = poll("c", 120, out -> out.write(bytes.toByteArray(), 0, bytes.size() - 1));
 
         assertThat(state.problem()).contains("Damaged");
         assertThat(state.newestMillis()).isEqualTo(START.plusSeconds(3_600).toEpochMilli());
@@ -88,17 +88,17 @@ final class BackupScheduleTest {
                 },
                 Clock.fixed(START, ZoneOffset.UTC));
 
-        schedule.turn();
-        schedule.turn();
+        schedule.poll();
+        schedule.poll();
         assertThat(schedule.state().problem()).isEmpty();
         assertThat(schedule.state().newestMillis()).isZero();
-        schedule.turn();
+        schedule.poll();
         assertThat(schedule.state().problem()).contains("no quorum");
     }
 
     @Test
     void backupsDatedByAWrongClock_stopNoLaterOnes() throws IOException {
-        for (int minute : new int[] {100_000, 200_000, 0}) turn("c", minute, BackupScheduleTest::whole);
+        for (int minute : new int[] {100_000, 200_000, 0}) poll("c", minute, BackupScheduleTest::whole);
 
         assertThat(files()).contains("20300101T000000Z-n1-c.snapshot");
     }

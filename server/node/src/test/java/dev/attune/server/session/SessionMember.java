@@ -93,7 +93,7 @@ final class SessionMember implements AutoCloseable {
 
     /** Cuts every session, as a crash would, while the port stays open. */
     void cutSessions() {
-        for (Role role : Role.values()) streams.cutToken(role.word(), 0);
+        for (Role role : Role.values()) streams.closeForToken(role.word(), 0);
     }
 
     /** Ends the listener, as a death of the member would. */

@@ -26,12 +26,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a program of another config server gets of an application's files. Callable from any thread; never blocks. */
+/** Reads and watches an application's files for the clients of compatibility APIs. Thread-safe; does not block. */
 public final class FollowedFiles {
     /** The state of an application without files, which also stands for one that the caller may not read. */
     public static final ConfigUpdate NO_FILES = new ConfigUpdate(0, true, List.of(), List.of());
 
-    // Clients wait five seconds and longer for an answer.
+    // Clients wait at least five seconds for a response.
     private static final long STATE_SECONDS_MAX = 4;
     private static final long LARGE_STATE_SECONDS_MAX = 55;
 
@@ -45,28 +45,28 @@ public final class FollowedFiles {
 
     /** Receives the updates. Called by one thread at a time, in order, and must not block. */
     public interface Listener {
-        /** The present state, then each change. */
-        void gets(ConfigUpdate update);
+        /** Receives the current state, and then each change. */
+        void onUpdate(ConfigUpdate update);
 
         /** No further update follows. */
         void ended(AttuneException why);
     }
 
     /**
-     * Begins to tell; closing the result ends it.
+     * Starts a subscription. Close the result to end it.
      *
-     * @param files names of interest; empty for every file of the instance's application
-     * @param after the revision that the program knows; 0 for the present state first
-     * @throws AttuneException {@code NOT_FOUND} for what the caller may not see
+     * @param files the file names; empty for every file of the instance's application
+     * @param after the revision that the client has; 0 to receive the current state first
+     * @throws AttuneException {@code NOT_FOUND} if the caller may not see the files
      */
     public SubscriptionService.Subscription follow(
             Principal caller, InstanceSpec instance, Set<String> files, long after, Listener listener) {
         return subscriptions
                 .subscribe(caller, new SubscriptionService.Criteria(instance, files, true, after))
-                .apply(sink(listener::gets, listener::ended));
+                .apply(sink(listener::onUpdate, listener::ended));
     }
 
-    /** The present state, as {@link #follow} tells it first. */
+    /** Completes with the current state, which is the first update that {@link #follow} would deliver. */
     public CompletableFuture<ConfigUpdate> now(Principal caller, InstanceSpec instance, Set<String> files) {
         var subscription = subscriptions.subscribe(caller, new SubscriptionService.Criteria(instance, files, true, 0));
         CompletableFuture<ConfigUpdate> state = new CompletableFuture<>();
@@ -116,7 +116,7 @@ public final class FollowedFiles {
         return update;
     }
 
-    /** The reads that an event loop finds in one turn start together, and so share one confirmation by a majority. */
+    /** Defers a read to the end of the event loop's iteration, so that its reads share one read barrier. */
     private static void afterThisTurn(Runnable start) {
         Context loop = Context.isOnEventLoopThread() ? Vertx.currentContext() : null;
         if (loop != null) loop.runOnContext(next -> start.run());

@@ -55,15 +55,15 @@ public final class ListedInstance {
         return !gone;
     }
 
-    /** It asks for these files too. */
-    public synchronized void asks(Collection<String> more) {
+    /** Records that the client requests these files too. */
+    public synchronized void addFiles(Collection<String> more) {
         if (gone || spec == null) return;
         int before = files.size();
         for (String file : more)
             if (files.size() < FILES_MAX && !files.contains(file) && reserve(FILE_BYTES + HeapSizes.estimate(file)))
                 files.add(file);
         if (files.size() == before) return;
-        // The list says what an instance asks for, so a further file makes a new entry.
+        // An entry's files are fixed, so another file needs a new entry.
         entry.left();
         entry = Follower.NOBODY;
         try {
@@ -73,13 +73,13 @@ public final class ListedInstance {
                     .toList();
             if (!all.isEmpty()) entry.offered(new ConfigUpdate(0, true, all, List.of()));
         } catch (AttuneException e) {
-            // Whoever may not see an application is not listed there. Its question is refused elsewhere.
+            // A caller who may not see an application is not listed in it. Its request is refused elsewhere.
         }
     }
 
-    /** It was given what an update has of this file, and keeps what it has of others. */
-    public synchronized void given(String file, ConfigUpdate update) {
-        asks(Set.of(file));
+    /** Records which release of this file the client received. Its other files are unchanged. */
+    public synchronized void recordDelivery(String file, ConfigUpdate update) {
+        addFiles(Set.of(file));
         if (!files.contains(file)) return;
         ConfigUpdate one = summarize(file, update);
         given.put(file, one);

@@ -4,12 +4,11 @@ import java.util.List;
 
 /** The node addresses that are advertised to the clients of a protocol, as a setting names them. */
 public final class NodeAddresses {
-    /** The setting. */
     public static final String SETTING = "nodes";
 
     private NodeAddresses() {}
 
-    /** @throws IllegalArgumentException when one is no address */
+    /** @throws IllegalArgumentException if an entry is not an HTTP or HTTPS address */
     public static List<String> parse(String written) {
         if (written.isEmpty()) return List.of();
         List<String> nodes = List.of(written.split(" +"));

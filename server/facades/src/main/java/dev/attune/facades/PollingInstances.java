@@ -9,29 +9,26 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Instances that ask again and again instead of staying connected: each is listed until it was silent for a while. Callable
- * from any thread.
- */
+/** Tracks instances that poll instead of staying connected. Each is listed until it stops polling. Thread-safe. */
 public final class PollingInstances {
 
     private final InstanceRegistry registry;
     private final MemoryPool memory;
-    private final long silentNanosMax;
+    private final long expiryNanos;
     private final Map<InstanceSpec, Polling> all = new ConcurrentHashMap<>();
 
-    private record Polling(ListedInstance listed, long askedNanos) {}
+    private record Polling(ListedInstance listed, long polledNanos) {}
 
-    /** @param silentMax longer than instances of this protocol leave between two questions */
-    public PollingInstances(Services services, Duration silentMax) {
+    /** @param expiry the expiry time of an entry; longer than the polling interval of the protocol */
+    public PollingInstances(Services services, Duration expiry) {
         this.registry = services.instances();
         this.memory = services.streams().memory().subscriptions();
-        this.silentNanosMax = silentMax.toNanos();
-        services.vertx().setPeriodic(Math.max(1, silentMax.toMillis() / 4), tick -> forgetSilent());
+        this.expiryNanos = expiry.toNanos();
+        services.vertx().setPeriodic(Math.max(1, expiry.toMillis() / 4), tick -> removeExpired());
     }
 
-    /** The instance that asks just now. */
-    public ListedInstance asks(Principal caller, InstanceSpec spec) {
+    /** Records a poll, and returns the instance. */
+    public ListedInstance recordPoll(Principal caller, InstanceSpec spec) {
         Polling polling = all.compute(
                 spec,
                 (same, known) -> new Polling(known == null ? create(caller, spec) : known.listed, System.nanoTime()));
@@ -44,11 +41,11 @@ public final class PollingInstances {
         return new ListedInstance(registry, memory, caller, spec);
     }
 
-    private void forgetSilent() {
+    private void removeExpired() {
         long now = System.nanoTime();
         for (InstanceSpec each : all.keySet())
             all.computeIfPresent(each, (spec, polling) -> {
-                if (now - polling.askedNanos < silentNanosMax) return polling;
+                if (now - polling.polledNanos < expiryNanos) return polling;
                 polling.listed.left();
                 return null;
             });

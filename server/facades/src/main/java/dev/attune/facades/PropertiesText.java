@@ -6,7 +6,7 @@ import dev.attune.services.memory.NodeLimits;
 import java.util.HexFormat;
 import java.util.Map;
 
-/** Keys as a Java properties file, in their order. */
+/** Writes keys as a Java properties file, preserving their order. */
 public final class PropertiesText {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final int ESCAPE_LENGTH = 6;

@@ -11,15 +11,15 @@ import dev.attune.model.text.TextFile;
 import dev.attune.model.text.UnreadableTextException;
 import dev.attune.services.memory.NodeLimits;
 
-/** A file's text for programs that read it by their own rules. */
+/** Renders a file's content for clients that parse it themselves. */
 public final class ServedText {
     private ServedText() {}
 
     /**
-     * The text as it was released, with what a program of another config server could not find out in place: secret values that
-     * its token may read, and values of other files. Placeholders stay as they were written.
+     * Returns the released content with the values that other config servers' clients cannot resolve: secrets that the
+     * token may read, and references to other files. Placeholders stay as written.
      *
-     * @param content as it is given to readers that take it as written
+     * @param content the file as delivered to a subscription that requests it as written
      */
     public static String of(FileContent content) {
         return of(content, false);

@@ -51,7 +51,7 @@ final class GrpcCallMemoryTest {
             return work;
         });
         RouteTable table = new RouteTable()
-                .guest(new GrpcEndpoint(
+                .addStreamingProtocol(new GrpcEndpoint(
                         vertx,
                         streams,
                         HttpTimeouts.usual(),

@@ -38,7 +38,7 @@ final class ListedInstanceTest {
         MemoryPool memory = new MemoryPool("instances", () -> 10_000);
         InstanceSpec spec = InstanceSpec.of("i1", "prod", "orders");
         ListedInstance first = new ListedInstance(InstanceRegistry.NONE, memory, RunningFacade.ADMIN, spec);
-        for (int i = 0; i < 100; i++) first.asks(List.of("f" + i));
+        for (int i = 0; i < 100; i++) first.addFiles(List.of("f" + i));
 
         assertThat(new ListedInstance(InstanceRegistry.NONE, memory, RunningFacade.ADMIN, spec).isListed())
                 .isFalse();
@@ -63,7 +63,7 @@ final class ListedInstanceTest {
     private static WeakReference<Bytes> sendFile(ListedInstance listed) {
         Bytes text = Bytes.utf8("content");
         FileContent file = new FileContent("a.txt", "default", 1, 1, "0".repeat(64), text, null);
-        listed.given("a.txt", new ConfigUpdate(1, true, List.of(file), List.of()));
+        listed.recordDelivery("a.txt", new ConfigUpdate(1, true, List.of(file), List.of()));
         return new WeakReference<>(text);
     }
 }

@@ -58,7 +58,8 @@ final class ConnectionLimiter {
 
     private void removeUnauthenticated(Peer peer) {
         if (unauthenticated.remove(peer) != null)
-            unauthenticatedByAddress.computeIfPresent(peer.address(), (address, count) -> count == 1 ? null : count - 1);
+            unauthenticatedByAddress.computeIfPresent(
+                    peer.address(), (address, count) -> count == 1 ? null : count - 1);
     }
 
     void closed(Peer peer) {

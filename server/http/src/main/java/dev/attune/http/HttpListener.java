@@ -80,7 +80,8 @@ public final class HttpListener implements AutoCloseable {
             return CompletableFuture.failedFuture(e);
         }
         this.options = options;
-        bodies = new BodyReader(vertx, options.timeouts().body(), streams.memory().requests());
+        bodies = new BodyReader(
+                vertx, options.timeouts().body(), streams.memory().requests());
         replies = new ReplyWriter(vertx, streams, options.timeouts().heartbeat());
         connections = new ConnectionLimiter(options.connectionsMax(), options.unauthenticatedPerAddressMax());
         port = new SharedPort(vertx, serverOptions, server -> server.requestHandler(this::handle)

@@ -40,7 +40,13 @@ public record HttpOptions(
     /** Returns options for an address that other hosts can reach. */
     public static HttpOptions open(String host, int port, Optional<Tls> tls) {
         return new HttpOptions(
-                host, port, tls, CONNECTIONS_MAX, UNAUTHENTICATED_PER_ADDRESS_MAX, HttpTimeouts.usual(), TrustedProxies.NONE);
+                host,
+                port,
+                tls,
+                CONNECTIONS_MAX,
+                UNAUTHENTICATED_PER_ADDRESS_MAX,
+                HttpTimeouts.usual(),
+                TrustedProxies.NONE);
     }
 
     public HttpOptions withHost(String other) {

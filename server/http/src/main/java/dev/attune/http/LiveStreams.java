@@ -105,7 +105,8 @@ public final class LiveStreams {
     private boolean isOver(Principal caller, long nowMillis) {
         if (caller.expiresMillis() > 0 && caller.expiresMillis() <= nowMillis) return true;
         if (revocations.isEmpty()) return false;
-        if (wasRevoked(token(caller.tokenId()), caller) || wasRevoked(token(parent(caller.tokenId())), caller)) return true;
+        if (wasRevoked(token(caller.tokenId()), caller) || wasRevoked(token(parent(caller.tokenId())), caller))
+            return true;
         return caller.groups().stream().anyMatch(each -> wasRevoked(group(each), caller));
     }
 

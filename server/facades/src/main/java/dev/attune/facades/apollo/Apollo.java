@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What Apollo's clients expect of a config service and of the meta service before it. */
+/** The compatibility API for Apollo's config service and meta service. */
 public final class Apollo implements ForeignProtocol {
-    /** Clients wait for ninety seconds. */
+    /** Shorter than the 90 seconds that clients wait. */
     private static final Duration HOLD = Duration.ofSeconds(60);
 
-    /** A client that cannot be answered waits for up to two minutes before it asks again. */
-    private static final Duration SILENT_MAX = Duration.ofSeconds(200);
+    /** After an error, a client waits up to two minutes before it polls again. */
+    private static final Duration INSTANCE_EXPIRY = Duration.ofSeconds(200);
 
     @Override
     public String name() {
@@ -53,7 +53,7 @@ public final class Apollo implements ForeignProtocol {
                         environment,
                         NodeAddresses.parse(settings.getOrDefault(NodeAddresses.SETTING, "")),
                         new NotificationPoll.Dependencies(namespaces, services.vertx(), services.streams(), HOLD),
-                        new PollingInstances(services, SILENT_MAX))
+                        new PollingInstances(services, INSTANCE_EXPIRY))
                 .mount(table);
         // Access keys do not protect this API, so it must not fall back to the listener's anonymous token.
         Credential token = (request, authorizer) -> {

@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Who asks: the caller whose rights count, and the instance that gray rules see.
+ * An Apollo client: the caller whose permissions apply, and the instance that canary rules match.
  *
- * @param instance of the application that asks
+ * @param instance an instance of the requesting application
  */
 record ApolloCaller(Principal caller, InstanceSpec instance) {
     private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]+");
 
     /**
      * @param dataCentre empty for none
-     * @param ip as the client reports it; empty when it does not
-     * @param label one word of the client's configuration; empty for none
+     * @param ip as the client reports it; empty if it reports none
+     * @param label the label in the client's configuration; empty for none
      */
     static ApolloCaller of(
             Principal caller, String environment, Place place, String dataCentre, String ip, String label) {
@@ -36,10 +36,10 @@ record ApolloCaller(Principal caller, InstanceSpec instance) {
         }
     }
 
-    /** Where a client looks for its namespaces first. */
+    /** The application and overlay in which a client looks for its namespaces first. */
     record Place(String application, String cluster) {}
 
-    /** The same instance, as the application sees it whose public files it reads. */
+    /** Returns this client as an instance of another application, whose public files it reads. */
     InstanceSpec as(String application) {
         return new InstanceSpec(
                 instance.id(),

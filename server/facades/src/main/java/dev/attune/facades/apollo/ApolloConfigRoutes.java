@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** What Apollo's clients ask of a config service: where it is, what a namespace holds, and what has changed. */
+/** The routes of Apollo's config service: service discovery, namespace contents and change notifications. */
 final class ApolloConfigRoutes implements Routes {
     private static final int NAMESPACES_MAX = 1_000;
     private static final String PLACE = "/{app}/{cluster}/{namespace}";
@@ -58,15 +58,15 @@ final class ApolloConfigRoutes implements Routes {
         table.add(Route.getAsync(
                 "/services/meta", Permission.PUBLIC, "metaServices", request -> Reply.json(200, List.of())
                         .now()));
-        table.add(asked("/configs", "configs", this::configs)
+        table.add(namespaceRoute("/configs", "configs", this::configs)
                 .query("releaseKey", "what the client has")
                 .query("messages", "what it was notified of"));
-        table.add(asked("/configfiles", "properties", request -> read(request, 0)
+        table.add(namespaceRoute("/configfiles", "properties", request -> read(request, 0)
                 .thenApply(served ->
                         shared("properties", served, () -> text(PropertiesText.of(served.configurations()))))));
-        table.add(asked("/configfiles/json", "json", request -> read(request, 0)
+        table.add(namespaceRoute("/configfiles/json", "json", request -> read(request, 0)
                 .thenApply(served -> shared("json", served, () -> Reply.json(200, json(served.configurations()))))));
-        table.add(asked("/configfiles/raw", "raw", request -> read(request, 0)
+        table.add(namespaceRoute("/configfiles/raw", "raw", request -> read(request, 0)
                 .thenApply(served -> shared("raw", served, () -> raw(request.path("namespace"), served)))));
         table.add(Route.getAsync("/notifications/v2", Permission.KNOWN, "notifications", this::notifications)
                 .query("appId", "application")
@@ -77,7 +77,7 @@ final class ApolloConfigRoutes implements Routes {
                 .query("label", "label of the client"));
     }
 
-    private static Route asked(String path, String name, dev.attune.http.RouteHandler handler) {
+    private static Route namespaceRoute(String path, String name, dev.attune.http.RouteHandler handler) {
         return Route.getAsync(path + PLACE, Permission.KNOWN, name, handler)
                 .query("dataCenter", "data centre")
                 .query("ip", "address of the client")
@@ -96,7 +96,7 @@ final class ApolloConfigRoutes implements Routes {
         return Reply.json(200, services).now();
     }
 
-    private ApolloCaller asker(Request request, String application, String cluster) {
+    private ApolloCaller client(Request request, String application, String cluster) {
         return ApolloCaller.of(
                 request.principal(),
                 environment,
@@ -108,16 +108,16 @@ final class ApolloConfigRoutes implements Routes {
     }
 
     private CompletableFuture<Namespaces.Served> read(Request request, long atLeast) {
-        ApolloCaller asker = asker(request, request.path("app"), request.path("cluster"));
+        ApolloCaller client = client(request, request.path("app"), request.path("cluster"));
         String namespace = request.path("namespace");
         ReadLevel level = atLeast > 0 ? ReadLevel.atLeast(atLeast) : ReadLevel.STALE;
-        return namespaces.read(asker, namespace, level).thenApply(found -> {
+        return namespaces.read(client, namespace, level).thenApply(found -> {
             Namespaces.Served served = found.orElseThrow(() -> new AttuneException(
                     ErrorCode.NOT_FOUND,
                     "No release of namespace " + namespace + ", or your token does not have the right to see it."));
             served.updates().forEach((application, update) -> instances
-                    .asks(asker.caller(), asker.as(application))
-                    .given(update.files().get(0).file(), update));
+                    .recordPoll(client.caller(), client.as(application))
+                    .recordDelivery(update.files().get(0).file(), update));
             return served;
         });
     }
@@ -141,7 +141,7 @@ final class ApolloConfigRoutes implements Routes {
         return replies.get(List.of(form), served.updates().values(), build);
     }
 
-    /** The newest revision that a client was notified of; what it is given is at least as new. */
+    /** Returns the newest revision that the client was notified of. The response must be at least as new. */
     private static long newest(String messages) {
         long newest = 0;
         if (messages.isEmpty()) return newest;
@@ -166,15 +166,15 @@ final class ApolloConfigRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> notifications(Request request) {
-        ApolloCaller asker = asker(
+        ApolloCaller client = client(
                 request, parameter(request, "appId"), request.query("cluster").orElse(Coordinate.DEFAULT_CLUSTER));
         Map<String, Long> known = known(parameter(request, "notifications"));
         Set<String> files = new TreeSet<>();
         for (String each : known.keySet()) files.add(Namespaces.fileOf(each));
-        instances.asks(asker.caller(), asker.instance()).asks(files);
-        return request.whileConnected(NotificationPoll.start(polls, asker, known), Map.of())
+        instances.recordPoll(client.caller(), client.instance()).addFiles(files);
+        return request.whileConnected(NotificationPoll.start(polls, client, known), Map.of())
                 .thenApply(changed ->
-                        changed.isEmpty() ? Reply.empty(304) : Reply.json(200, toNotifications(asker, changed)));
+                        changed.isEmpty() ? Reply.empty(304) : Reply.json(200, toNotifications(client, changed)));
     }
 
     private static String parameter(Request request, String name) {
@@ -201,11 +201,12 @@ final class ApolloConfigRoutes implements Routes {
         return known;
     }
 
-    private static ArrayNode toNotifications(ApolloCaller asker, Map<String, Long> changed) {
+    private static ArrayNode toNotifications(ApolloCaller client, Map<String, Long> changed) {
         ArrayNode notifications = Json.object().putArray("notifications");
         changed.forEach((requested, revision) -> {
             String namespace = Namespaces.stripSuffix(requested);
-            String key = asker.instance().application() + "+" + asker.instance().cluster() + "+" + namespace;
+            String key =
+                    client.instance().application() + "+" + client.instance().cluster() + "+" + namespace;
             notifications
                     .addObject()
                     .put("namespaceName", namespace)

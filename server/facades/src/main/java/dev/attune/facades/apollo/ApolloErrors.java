@@ -6,7 +6,7 @@ import dev.attune.http.Reply;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** How Apollo tells failures: a document with the status and a message. */
+/** Formats errors as Apollo does: a JSON document with the status and a message. */
 final class ApolloErrors {
     private static final int SERVER_ERROR = 500;
 

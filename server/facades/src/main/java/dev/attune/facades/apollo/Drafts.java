@@ -103,7 +103,7 @@ final class Drafts {
         return of(caller, file, listOpen(caller, file.environment()));
     }
 
-    /** Returns the same, given the result of {@link #listOpen}. */
+    /** Returns what the caller would release, given the result of {@link #listOpen}. */
     Draft of(Principal caller, Coordinate file, OwnChanges open) {
         DraftVersion absent = new DraftVersion(deriveId(caller, file, open.ids), null, List.of());
         Change change = open.drafts.stream()

@@ -51,7 +51,7 @@ import java.util.function.BooleanSupplier;
 
 /** The part of Apollo's management API that build tools call: the items of a namespace, and its releases. */
 final class ManagementRoutes implements Routes {
-    /** Below this everything is management. */
+    /** The path prefix of the management API. */
     static final String PREFIX = "/openapi/";
 
     static final String PRODUCTION = "PRO";
@@ -73,7 +73,7 @@ final class ManagementRoutes implements Routes {
     private final Drafts drafts;
     private final BooleanSupplier refusesMasks;
 
-    /** @param environment what Apollo's environment {@code PRO} is; others have their own names */
+    /** @param environment the environment that Apollo's {@code PRO} maps to; others keep their names */
     ManagementRoutes(
             String environment,
             FileService files,

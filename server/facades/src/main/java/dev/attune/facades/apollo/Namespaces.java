@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  * Maps Apollo's namespaces to files. A namespace consists of the application's own file, another application's public
  * file of that name, or both. The keys of the application's own file take precedence. Names are case-insensitive.
  *
- * <p>Thread-safe. Never blocks.
+ * <p>Thread-safe. Does not block: a read that would wait runs on a worker thread.
  */
 final class Namespaces {
     /** The key under which clients get the content of a file that is not a properties file. */
@@ -77,42 +77,42 @@ final class Namespaces {
      */
     record Sources(List<Coordinate> files, long settingsRevision) {}
 
-    CompletableFuture<Sources> findSources(ApolloCaller asker, String namespace, ReadLevel level) {
+    CompletableFuture<Sources> findSources(ApolloCaller client, String namespace, ReadLevel level) {
         String wanted = fileOf(namespace);
-        Supplier<Sources> read = () -> readSources(asker, wanted, level);
+        Supplier<Sources> read = () -> readSources(client, wanted, level);
         // A linearizable read usually waits for other nodes.
         return level.linearizable() ? CompletableFuture.supplyAsync(read, workers) : InlineReads.run(workers, read);
     }
 
-    private Sources readSources(ApolloCaller asker, String wanted, ReadLevel level) {
-        String environment = asker.instance().environment();
-        String application = asker.instance().application();
-        FileListing listing = files.list(asker.caller(), environment, application, level);
+    private Sources readSources(ApolloCaller client, String wanted, ReadLevel level) {
+        String environment = client.instance().environment();
+        String application = client.instance().application();
+        FileListing listing = files.list(client.caller(), environment, application, level);
         PublicFileLookup shared =
-                settings.publicFile(asker.caller(), environment, wanted, ReadLevel.atLeast(listing.revision()));
+                settings.publicFile(client.caller(), environment, wanted, ReadLevel.atLeast(listing.revision()));
         List<Coordinate> sources = new ArrayList<>();
         named(wanted, listing).ifPresent(sources::add);
         shared.file().filter(each -> !each.application().equals(application)).ifPresent(sources::add);
         return new Sources(sources, shared.settingsRevision());
     }
 
-    private CompletableFuture<List<Coordinate>> sources(ApolloCaller asker, String namespace, ReadLevel level) {
-        return findSources(asker, namespace, level).thenApply(Sources::files);
+    private CompletableFuture<List<Coordinate>> sources(ApolloCaller client, String namespace, ReadLevel level) {
+        return findSources(client, namespace, level).thenApply(Sources::files);
     }
 
     /** Watches the files that could become a source of a namespace, and returns the action that ends the watch. */
-    Runnable watchCandidates(ApolloCaller asker, String namespace, FileNameListener listener) {
-        return settings.watchName(asker.caller(), asker.instance().environment(), fileOf(namespace), listener);
+    Runnable watchCandidates(ApolloCaller client, String namespace, FileNameListener listener) {
+        return settings.watchName(client.caller(), client.instance().environment(), fileOf(namespace), listener);
     }
 
     /** Returns the caller with its cluster and data center spelled as in the overlays of this file. */
-    CompletableFuture<ApolloCaller> matchOverlays(ApolloCaller asker, Coordinate file) {
-        if (asker.instance().cluster().equals(Coordinate.DEFAULT_CLUSTER)
-                && asker.instance().dataCentre().isEmpty()) return CompletableFuture.completedFuture(asker);
+    CompletableFuture<ApolloCaller> matchOverlays(ApolloCaller client, Coordinate file) {
+        if (client.instance().cluster().equals(Coordinate.DEFAULT_CLUSTER)
+                && client.instance().dataCentre().isEmpty()) return CompletableFuture.completedFuture(client);
         return InlineReads.run(
                         workers,
-                        () -> files.list(asker.caller(), file.environment(), file.application(), ReadLevel.STALE))
-                .thenApply(listing -> asker.withSpellingOf(listing.files().stream()
+                        () -> files.list(client.caller(), file.environment(), file.application(), ReadLevel.STALE))
+                .thenApply(listing -> client.withSpellingOf(listing.files().stream()
                         .map(FileListing.Entry::file)
                         .filter(each -> each.file().equals(file.file()))
                         .map(Coordinate::cluster)
@@ -146,17 +146,17 @@ final class Namespaces {
     }
 
     /** Reads a namespace; empty when there is nothing, or nothing that the caller may see. */
-    CompletableFuture<Optional<Served>> read(ApolloCaller asker, String namespace, ReadLevel level) {
-        return sources(asker, namespace, level)
+    CompletableFuture<Optional<Served>> read(ApolloCaller client, String namespace, ReadLevel level) {
+        return sources(client, namespace, level)
                 .thenCompose(found -> found.isEmpty()
                         // This node may lag behind: only a linearizable read may say that there is nothing.
-                        ? sources(asker, namespace, ReadLevel.LINEARIZABLE)
+                        ? sources(client, namespace, ReadLevel.LINEARIZABLE)
                         : CompletableFuture.completedFuture(found))
                 .thenCompose(sources -> {
                     List<CompletableFuture<ConfigUpdate>> all = sources.stream()
-                            .map(each -> matchOverlays(asker, each)
+                            .map(each -> matchOverlays(client, each)
                                     .thenCompose(matched -> followed.readFile(
-                                            asker.caller(), matched.as(each.application()), each.file())))
+                                            client.caller(), matched.as(each.application()), each.file())))
                             .toList();
                     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
                             .thenApply(done -> served(
@@ -201,7 +201,7 @@ final class Namespaces {
 
     /** Watches one file for an instance, starting after revision {@code after}; 0 sends the current state first. */
     SubscriptionService.Subscription follow(
-            ApolloCaller asker, Coordinate file, long after, FollowedFiles.Listener listener) {
-        return followed.follow(asker.caller(), asker.as(file.application()), Set.of(file.file()), after, listener);
+            ApolloCaller client, Coordinate file, long after, FollowedFiles.Listener listener) {
+        return followed.follow(client.caller(), client.as(file.application()), Set.of(file.file()), after, listener);
     }
 }

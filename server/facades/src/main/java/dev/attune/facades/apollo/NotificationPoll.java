@@ -20,48 +20,49 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One question of a client: which of these namespaces have changed behind the revisions that I know? It is answered when one
- * has, or when its time is over. Parked it costs memory only. Callable from any thread.
+ * One long poll of an Apollo client. It completes when a namespace has changed after the revision that the client
+ * knows, or on timeout. A waiting poll needs no thread. Thread-safe.
  */
 final class NotificationPoll {
-    /** So that one answer names all that one release, or the start of a client, is about. */
+    /** A short delay, so that one response names all namespaces of a release, or of a client's first poll. */
     private static final long GATHER_MILLIS = 20;
     // In addition to the subscription, which a file that the caller may not read does not have.
     private static final long NAMESPACE_BYTES = 768;
 
     private final Namespaces namespaces;
     private final Vertx vertx;
-    private final ApolloCaller asker;
+    private final ApolloCaller client;
     private final int asked;
     private final CompletableFuture<Map<String, Long>> answer = new CompletableFuture<>();
     // Guarded by this.
     private final Map<String, Long> changed = new TreeMap<>();
 
-    private NotificationPoll(Namespaces namespaces, Vertx vertx, ApolloCaller asker, int asked) {
+    private NotificationPoll(Namespaces namespaces, Vertx vertx, ApolloCaller client, int asked) {
         this.asked = asked;
         this.namespaces = namespaces;
         this.vertx = vertx;
-        this.asker = asker;
+        this.client = client;
     }
 
-    /** What polls stand on. */
+    /** The dependencies that all polls share. */
     record Dependencies(Namespaces namespaces, Vertx vertx, LiveStreams streams, Duration hold) {}
 
     /**
-     * Completes with the namespaces that have changed, each with the revision of the change; with none when the time is over.
+     * Completes with the changed namespaces and the revision of each change, or with an empty map on timeout.
      *
      * @param known the last revision that the client was notified of, by namespace; -1 for none
      */
-    static CompletableFuture<Map<String, Long>> start(Dependencies given, ApolloCaller asker, Map<String, Long> known) {
+    static CompletableFuture<Map<String, Long>> start(
+            Dependencies given, ApolloCaller client, Map<String, Long> known) {
         Reservation held = given.streams()
                 .memory()
                 .subscriptions()
                 .reserve(known.size() * NAMESPACE_BYTES + HeapSizes.estimate(known.keySet()));
-        NotificationPoll poll = new NotificationPoll(given.namespaces(), given.vertx(), asker, known.size());
+        NotificationPoll poll = new NotificationPoll(given.namespaces(), given.vertx(), client, known.size());
         long timer =
                 given.vertx().setTimer(Math.max(1, given.hold().toMillis()), late -> poll.answer.complete(Map.of()));
-        // It ends with the rights that it rests on, and with the node; the client asks again, and elsewhere.
-        Runnable forget = given.streams().add(asker.caller(), () -> poll.answer.complete(Map.of()));
+        // The poll ends when the caller loses its permissions or the node stops. The client then polls again.
+        Runnable forget = given.streams().add(client.caller(), () -> poll.answer.complete(Map.of()));
         poll.answer.whenComplete((done, failure) -> {
             given.vertx().cancelTimer(timer);
             forget.run();
@@ -73,17 +74,17 @@ final class NotificationPoll {
 
     private void follow(String namespace, long known) {
         CandidateListener candidates = new CandidateListener(namespace);
-        keepOpen(namespaces.watchCandidates(asker, namespace, candidates));
+        keepOpen(namespaces.watchCandidates(client, namespace, candidates));
         namespaces
-                .findSources(asker, namespace, ReadLevel.STALE)
+                .findSources(client, namespace, ReadLevel.STALE)
                 .thenCompose(sources -> {
                     if (known > 0 && sources.settingsRevision() > known) changed(namespace, sources.settingsRevision());
                     List<Coordinate> followed = new ArrayList<>(sources.files());
-                    String application = asker.instance().application();
+                    String application = client.instance().application();
                     // The application's own file may be created, or may have been deleted since the last poll.
                     if (followed.stream().noneMatch(each -> each.application().equals(application)))
                         followed.add(new Coordinate(
-                                asker.instance().environment(),
+                                client.instance().environment(),
                                 application,
                                 Coordinate.DEFAULT_CLUSTER,
                                 Namespaces.fileOf(namespace)));
@@ -93,7 +94,7 @@ final class NotificationPoll {
                             .toList());
                     return CompletableFuture.allOf(followed.stream()
                             .map(each -> namespaces
-                                    .matchOverlays(asker, each)
+                                    .matchOverlays(client, each)
                                     .thenAccept(matched -> follow(matched, namespace, each, Math.max(0, known))))
                             .toArray(CompletableFuture<?>[]::new));
                 })
@@ -115,10 +116,10 @@ final class NotificationPoll {
         public void changed(Coordinate file, boolean settings, long revision) {
             if (!file.file().equalsIgnoreCase(Namespaces.fileOf(namespace))) return;
             if (settings) NotificationPoll.this.changed(namespace, revision);
-            else if (file.application().equals(asker.instance().application()))
+            else if (file.application().equals(client.instance().application()))
                 followedNames.thenAccept(names -> {
                     if (!names.contains(file.file())
-                            || !asker.withSpellingOf(List.of(file.cluster())).equals(asker))
+                            || !client.withSpellingOf(List.of(file.cluster())).equals(client))
                         NotificationPoll.this.changed(namespace, revision);
                 });
         }
@@ -135,13 +136,14 @@ final class NotificationPoll {
         try {
             following = namespaces.follow(matched, file, known, new FollowedFiles.Listener() {
                 @Override
-                public void gets(ConfigUpdate update) {
+                public void onUpdate(ConfigUpdate update) {
                     if (!update.files().isEmpty() || !update.removed().isEmpty()) changed(namespace, update.revision());
                 }
 
                 @Override
                 public void ended(AttuneException why) {
-                    // The client knows a revision that a centre restored from a backup has not reached: it begins anew.
+                    // The client knows a revision that a restored cluster has not reached, so start from the current
+                    // state.
                     if (why.code() == ErrorCode.FUTURE_REVISION) follow(matched, namespace, file, 0);
                     else answer.completeExceptionally(why);
                 }

@@ -20,8 +20,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Apollo's access keys: a client signs the time and the address of its request. An application without keys is served as
- * callers without a credential are.
+ * Authenticates by Apollo's access keys, with which a client signs the timestamp and URI of its request. The clients of
+ * an application without keys count as callers without a credential.
  */
 final class Signature implements Credential {
     private static final long SKEW_MILLIS_MAX = 60_000;
@@ -55,13 +55,13 @@ final class Signature implements Credential {
                 });
     }
 
-    /** Whose keys count; empty for calls that nobody signs. */
+    /** Returns the application whose keys apply, or empty for calls that are never signed. */
     private static Optional<String> application(HttpServerRequest request) {
         String[] path = String.valueOf(request.path()).substring(1).split("/", -1);
         if (path[0].equals(OPEN)) return Optional.empty();
-        // The last three name application, cluster and namespace. It is decoded as the route will decode it.
+        // The last three segments are application, cluster and namespace. Decode as the route will.
         if (path.length > 3) return Optional.of(Percent.text(path[path.length - 3]));
-        // Here names count in any letter case, in the route they do not.
+        // Names are case-insensitive here but not in the route, so a repeated parameter is ambiguous.
         List<String> named = Credential.parameter(request, "appId");
         if (named.size() > 1) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "appId: given twice");
         return named.stream().findFirst();

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Consul's keys and values: the raw keys that REST, gRPC and etcd's clients see. */
+/** The compatibility API for Consul's KV store. It serves the same raw keys as REST, gRPC and the etcd API. */
 public final class Consul implements ForeignProtocol {
     private static final String DATACENTER = "datacenter";
     private static final long SAMPLE_MILLIS = 250;

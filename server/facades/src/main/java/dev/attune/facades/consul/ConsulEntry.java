@@ -13,12 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key with what Consul knows of it. Flags, the session that holds it, and how often it was locked lie in keys of their
- * own behind it, whose names are the key's, a zero byte and a word: a watch or a delete of the key covers them too.
+ * A key with Consul's attributes. Its flags, lock holder and lock count are stored in attribute keys, named by the key,
+ * a zero byte and a word. They sort directly after the key, so one range covers all in a watch or a delete.
  *
  * @param flags as the client wrote them; 0 for none
- * @param session that holds it; empty for none
- * @param modifyIndex the revision of the last write, or of the end of the session that held the key after it
+ * @param session the session that holds the lock; empty for none
+ * @param modifyIndex the revision of the last write, or of a later end of the session that held the key
  */
 record ConsulEntry(KeyValue stored, String flags, String session, long lockIndex, long modifyIndex) {
     static final String NO_FLAGS = "0";
@@ -48,32 +48,33 @@ record ConsulEntry(KeyValue stored, String flags, String session, long lockIndex
         return key.concat(LOCKED);
     }
 
-    /** The key and what lies behind it. */
+    /** Returns the range of the key and its attribute keys. */
     static KeyRange range(Bytes key) {
         return new KeyRange(key, key.concat(Bytes.wrap(new byte[] {1})));
     }
 
-    /** The entries of a range that was read whole, in order. */
+    /** Returns the entries of a completely read range, in key order. */
     static List<ConsulEntry> all(List<KeyValue> read) {
         List<ConsulEntry> entries = new ArrayList<>();
         for (KeyValue each : read) {
             ConsulEntry last = entries.isEmpty() ? null : entries.get(entries.size() - 1);
             ConsulEntry more = last == null ? null : last.with(each);
             if (more != null) entries.set(entries.size() - 1, more);
-            else if (!isBehind(each.key())) entries.add(new ConsulEntry(each, NO_FLAGS, "", 0, each.modRevision()));
+            else if (!isAttributeKey(each.key()))
+                entries.add(new ConsulEntry(each, NO_FLAGS, "", 0, each.modRevision()));
         }
         return entries;
     }
 
-    /** This entry with what a key behind it says; null when the key is another's. */
-    private @Nullable ConsulEntry with(KeyValue behind) {
+    /** Returns this entry with the value of an attribute key, or null if that key is not one of its attributes. */
+    private @Nullable ConsulEntry with(KeyValue attribute) {
         Bytes key = stored.key();
-        if (behind.key().equals(flags(key)))
-            return new ConsulEntry(stored, behind.value().toUtf8(), session, lockIndex, modifyIndex);
-        if (behind.key().equals(holder(key)))
-            return new ConsulEntry(stored, flags, behind.value().toUtf8(), lockIndex, modifyIndex);
-        if (behind.key().equals(locked(key)))
-            return new ConsulEntry(stored, flags, session, readLockIndex(behind), modifyIndex);
+        if (attribute.key().equals(flags(key)))
+            return new ConsulEntry(stored, attribute.value().toUtf8(), session, lockIndex, modifyIndex);
+        if (attribute.key().equals(holder(key)))
+            return new ConsulEntry(stored, flags, attribute.value().toUtf8(), lockIndex, modifyIndex);
+        if (attribute.key().equals(locked(key)))
+            return new ConsulEntry(stored, flags, session, readLockIndex(attribute), modifyIndex);
         return null;
     }
 
@@ -89,7 +90,7 @@ record ConsulEntry(KeyValue stored, String flags, String session, long lockIndex
         return key;
     }
 
-    private static boolean isBehind(Bytes key) {
+    private static boolean isAttributeKey(Bytes key) {
         String text = key.toUtf8();
         if (text.indexOf(0) < 0) return false;
         return text.endsWith(FLAGS.toUtf8()) || text.endsWith(HOLDER.toUtf8()) || text.endsWith(LOCKED.toUtf8());
@@ -105,7 +106,7 @@ record ConsulEntry(KeyValue stored, String flags, String session, long lockIndex
         return new ConsulEntry(stored, flags, session, lockIndex, Math.max(modifyIndex, revision));
     }
 
-    /** @param withValue transactions do not repeat what they wrote */
+    /** @param withValue false for the results of a transaction that omit the value */
     ObjectNode json(boolean withValue) {
         ObjectNode json = Json.object()
                 .put("LockIndex", lockIndex)

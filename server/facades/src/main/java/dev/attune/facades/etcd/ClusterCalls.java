@@ -23,11 +23,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * What clients ask beside keys: who they are, and what serves them. Each node tells of itself alone, since any node serves
- * any call.
+ * etcd's authentication, membership and maintenance calls. Each node reports only itself, because any node serves any
+ * call.
  */
 final class ClusterCalls {
-    /** The version whose answers these are. */
+    /** The etcd version that this API emulates. */
     static final String VERSION = "3.4.23";
 
     private final KeyService keys;
@@ -72,47 +72,47 @@ final class ClusterCalls {
                         this::alarms));
     }
 
-    /** The password is a token of Attune, the user may have any name, and the answer is the token again. */
-    private CompletableFuture<AuthenticateResponse> authenticate(Principal caller, AuthenticateRequest asked) {
-        return authorizer.authenticate(Optional.of(asked.getPassword())).handle((known, failure) -> {
+    /** The password is an Attune token, and the user name is ignored. The response returns the same token. */
+    private CompletableFuture<AuthenticateResponse> authenticate(Principal caller, AuthenticateRequest request) {
+        return authorizer.authenticate(Optional.of(request.getPassword())).handle((known, failure) -> {
             if (failure != null
                     && Problems.unwrap(failure) instanceof AttuneException limited
                     && limited.code() == ErrorCode.OVERLOADED) throw limited;
             if (failure != null) throw RequestMapper.invalid("authentication failed, invalid user ID or password");
             return AuthenticateResponse.newBuilder()
                     .setHeader(ResponseMapper.header(0))
-                    .setToken(asked.getPassword())
+                    .setToken(request.getPassword())
                     .build();
         });
     }
 
-    private CompletableFuture<MemberListResponse> members(Supplier<String> origin, MemberListRequest asked) {
-        if (asked.getLinearizable() && !ready.getAsBoolean()) throw LeaderGuard.noLeader();
+    private CompletableFuture<MemberListResponse> members(Supplier<String> origin, MemberListRequest request) {
+        if (request.getLinearizable() && !ready.getAsBoolean()) throw LeaderGuard.noLeader();
         List<String> addresses = nodes.isEmpty() ? List.of(origin.get()) : nodes;
         return CompletableFuture.completedFuture(MemberListResponse.newBuilder()
                 .setHeader(ResponseMapper.header(0))
                 .addMembers(Member.newBuilder()
-                        .setID(ResponseMapper.ONLY)
+                        .setID(ResponseMapper.FIXED_ID)
                         .setName("attune")
                         .addAllClientURLs(addresses))
                 .build());
     }
 
-    private CompletableFuture<StatusResponse> status(Principal caller, StatusRequest asked) {
+    private CompletableFuture<StatusResponse> status(Principal caller, StatusRequest request) {
         boolean hasLeader = ready.getAsBoolean();
         return keys.revision(caller).thenApply(revision -> StatusResponse.newBuilder()
                 .setHeader(ResponseMapper.header(revision))
                 .setVersion(VERSION)
-                .setLeader(hasLeader ? ResponseMapper.ONLY : 0)
+                .setLeader(hasLeader ? ResponseMapper.FIXED_ID : 0)
                 .addAllErrors(hasLeader ? List.of() : List.of("etcdserver: no leader"))
-                .setRaftTerm(ResponseMapper.ONLY)
+                .setRaftTerm(ResponseMapper.FIXED_ID)
                 .setRaftIndex(revision)
                 .setRaftAppliedIndex(revision)
                 .build());
     }
 
-    private CompletableFuture<AlarmResponse> alarms(Principal caller, AlarmRequest asked) {
-        if (asked.getAction() != AlarmRequest.AlarmAction.GET)
+    private CompletableFuture<AlarmResponse> alarms(Principal caller, AlarmRequest request) {
+        if (request.getAction() != AlarmRequest.AlarmAction.GET)
             throw RequestMapper.invalid("Attune does not raise or clear alarms through this API");
         return keys.revision(caller).thenApply(revision -> AlarmResponse.newBuilder()
                 .setHeader(ResponseMapper.header(revision))

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
-/** etcd v3: the raw keys that REST, gRPC and Consul's clients see. */
+/** The compatibility API for etcd v3. It serves the same raw keys as REST, gRPC and the Consul API. */
 public final class Etcd implements ForeignProtocol {
     @Override
     public String name() {
@@ -76,7 +76,7 @@ public final class Etcd implements ForeignProtocol {
         for (EtcdStream each : streams) methods.add(each.overGrpc());
         RouteTable table = new RouteTable()
                 .facade(new Facade("etcd", "/", false, Etcd::caller, EtcdFailures::translateProblem))
-                .guest(new GrpcEndpoint(
+                .addStreamingProtocol(new GrpcEndpoint(
                         services.vertx(),
                         services.streams(),
                         HttpTimeouts.usual(),
@@ -104,7 +104,7 @@ public final class Etcd implements ForeignProtocol {
 
     private static CompletableFuture<Principal> caller(HttpServerRequest request, Authorizer authorizer) {
         return authorizer
-                // Over HTTP the token stands in another header than over gRPC.
+                // gRPC clients send the header "token", and HTTP clients "Authorization".
                 .authenticate(Optional.ofNullable(request.getHeader("token"))
                         .or(() -> Optional.ofNullable(request.getHeader("Authorization"))))
                 .exceptionally(failure -> {

@@ -15,7 +15,7 @@ import dev.attune.store.CommandCheck;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Failures as etcd tells them: its clients decide by number and text. */
+/** Converts failures to etcd's errors. Its clients match both the status code and the message. */
 final class EtcdFailures {
     static final String TTL = "too large lease TTL";
 
@@ -51,7 +51,7 @@ final class EtcdFailures {
         }
     }
 
-    /** How gRPC's calls end. */
+    /** Returns the gRPC trailers for a failure. */
     static Map<String, String> trailers(Throwable failure) {
         Failure details = of(failure);
         return GrpcStatus.of(details.number, details.message, details.detail);
@@ -66,7 +66,7 @@ final class EtcdFailures {
                 details.addTo(Json.object().put("grpc_code", details.number).put("http_code", status))));
     }
 
-    /** The same for calls with JSON. */
+    /** Converts a problem document to an error of the JSON gateway. */
     static Reply translateProblem(Reply problem, @Nullable String contentType) {
         JsonNode document = Json.tree(problem.body());
         ErrorCode code = ErrorCode.valueOf(document.path("code").asText(ErrorCode.INTERNAL.name()));
@@ -108,7 +108,7 @@ final class EtcdFailures {
             case TOO_LARGE -> tooLarge(message);
             case NOT_LEADER, UNAVAILABLE -> status(UNAVAILABLE, "no leader");
             case OUTCOME_UNKNOWN, DEADLINE_EXCEEDED -> status(UNAVAILABLE, "request timed out");
-            // Apart from an unknown path, only a put that keeps the value of a key misses something.
+            // Apart from an unknown path, only a put with ignore_value can fail with NOT_FOUND.
             case NOT_FOUND ->
                 message.startsWith(NotServed.MESSAGE)
                         ? new Failure(UNIMPLEMENTED, message)

@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
-/** The watches of one call. Requests come on the connection's loop, messages of the hub on any thread. */
+/** The watches of one call. Requests arrive on the connection's event loop, and watch messages on any thread. */
 final class EtcdWatchStream implements GrpcMethod.Inbound {
-    /** What a progress request is answered with: it concerns every watch. */
+    /** The watch id of a response that concerns no single watch, such as that to a progress request. */
     private static final long EVERY_WATCH = -1;
 
     private static final int WATCHES_MAX = 1_000;
@@ -40,7 +40,7 @@ final class EtcdWatchStream implements GrpcMethod.Inbound {
     private final MemoryPool requests;
     // Unlike hash tables, skip lists shrink when watches are cancelled.
     private final Map<Long, Feed> feeds = new ConcurrentSkipListMap<>();
-    // Those that have yet to say how far they are, before a progress request is answered.
+    // The watches that must still report their revision before a progress request gets its response.
     private final Map<Long, Feed> asked = new ConcurrentSkipListMap<>();
     private long nextId;
 

@@ -52,26 +52,26 @@ final class KvCalls {
                         this::compact));
     }
 
-    private CompletableFuture<RangeResponse> range(Principal caller, RangeRequest asked) {
-        ReadLevel level = asked.getSerializable() ? ReadLevel.STALE : ReadLevel.LINEARIZABLE;
-        return keys.read(caller, RequestMapper.range(asked), level)
+    private CompletableFuture<RangeResponse> range(Principal caller, RangeRequest request) {
+        ReadLevel level = request.getSerializable() ? ReadLevel.STALE : ReadLevel.LINEARIZABLE;
+        return keys.read(caller, RequestMapper.range(request), level)
                 .thenApply(done -> ResponseMapper.range(done.revision(), result(done, OperationResult.Range.class)));
     }
 
-    private CompletableFuture<PutResponse> put(Principal caller, PutRequest asked) {
-        return keys.write(caller, null, RequestMapper.put(asked))
+    private CompletableFuture<PutResponse> put(Principal caller, PutRequest request) {
+        return keys.write(caller, null, RequestMapper.put(request))
                 .thenApply(done -> ResponseMapper.put(done.revision(), result(done, OperationResult.Put.class)));
     }
 
-    private CompletableFuture<DeleteRangeResponse> delete(Principal caller, DeleteRangeRequest asked) {
-        return keys.write(caller, null, RequestMapper.delete(asked))
+    private CompletableFuture<DeleteRangeResponse> delete(Principal caller, DeleteRangeRequest request) {
+        return keys.write(caller, null, RequestMapper.delete(request))
                 .thenApply(done -> ResponseMapper.delete(done.revision(), result(done, OperationResult.Delete.class)));
     }
 
-    private CompletableFuture<TxnResponse> txn(Principal caller, TxnRequest asked) {
-        Operation.Txn txn = RequestMapper.txn(asked);
+    private CompletableFuture<TxnResponse> txn(Principal caller, TxnRequest request) {
+        Operation.Txn txn = RequestMapper.txn(request);
         CompletableFuture<CommandResult> ran = CommandCheck.readsOnly(txn)
-                ? keys.read(caller, txn, isSerializable(asked) ? ReadLevel.STALE : ReadLevel.LINEARIZABLE)
+                ? keys.read(caller, txn, isSerializable(request) ? ReadLevel.STALE : ReadLevel.LINEARIZABLE)
                 : keys.write(caller, null, txn);
         return ran.thenApply(done -> ResponseMapper.txn(done.revision(), result(done, OperationResult.Txn.class)));
     }
@@ -83,8 +83,8 @@ final class KvCalls {
                         .allMatch(each -> each.getRequestRange().getSerializable());
     }
 
-    private CompletableFuture<CompactionResponse> compact(Principal caller, CompactionRequest asked) {
-        return keys.compact(caller, asked.getRevision()).thenApply(done -> CompactionResponse.newBuilder()
+    private CompletableFuture<CompactionResponse> compact(Principal caller, CompactionRequest request) {
+        return keys.compact(caller, request.getRevision()).thenApply(done -> CompactionResponse.newBuilder()
                 .setHeader(ResponseMapper.header(done.revision()))
                 .build());
     }

@@ -66,13 +66,14 @@ final class LeaseCalls {
                         this::leases));
     }
 
-    private CompletableFuture<LeaseGrantResponse> grant(Principal caller, LeaseGrantRequest asked) {
-        if (asked.getTTL() > TTL_MAX)
+    private CompletableFuture<LeaseGrantResponse> grant(Principal caller, LeaseGrantRequest request) {
+        if (request.getTTL() > TTL_MAX)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE, EtcdFailures.TTL + " (expected: <= " + TTL_MAX + " seconds)");
-        long ttl = Math.max(TTL_MIN, asked.getTTL());
-        long id =
-                asked.getID() != 0 ? asked.getID() : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        long ttl = Math.max(TTL_MIN, request.getTTL());
+        long id = request.getID() != 0
+                ? request.getID()
+                : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         return keys.grantLease(caller, id, ttl * 1_000).thenApply(done -> LeaseGrantResponse.newBuilder()
                 .setHeader(ResponseMapper.header(done.revision()))
                 .setID(id)
@@ -80,18 +81,18 @@ final class LeaseCalls {
                 .build());
     }
 
-    private CompletableFuture<LeaseRevokeResponse> revoke(Principal caller, LeaseRevokeRequest asked) {
-        return keys.revokeLease(caller, asked.getID()).thenApply(done -> LeaseRevokeResponse.newBuilder()
+    private CompletableFuture<LeaseRevokeResponse> revoke(Principal caller, LeaseRevokeRequest request) {
+        return keys.revokeLease(caller, request.getID()).thenApply(done -> LeaseRevokeResponse.newBuilder()
                 .setHeader(ResponseMapper.header(done.revision()))
                 .build());
     }
 
-    private CompletableFuture<LeaseTimeToLiveResponse> left(Principal caller, LeaseTimeToLiveRequest asked) {
+    private CompletableFuture<LeaseTimeToLiveResponse> left(Principal caller, LeaseTimeToLiveRequest request) {
         LeaseTimeToLiveResponse.Builder answer =
-                LeaseTimeToLiveResponse.newBuilder().setID(asked.getID());
-        return keys.lease(caller, asked.getID())
+                LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
+        return keys.lease(caller, request.getID())
                 .thenApply(lease -> {
-                    if (asked.getKeys())
+                    if (request.getKeys())
                         for (Bytes each : keys.listKeys(caller, lease)) answer.addKeys(ResponseMapper.string(each));
                     return answer.setTTL(lease.remainingMillis() / 1_000).setGrantedTTL(lease.ttlMillis() / 1_000);
                 })
@@ -103,7 +104,7 @@ final class LeaseCalls {
                         .build()));
     }
 
-    private CompletableFuture<LeaseLeasesResponse> leases(Principal caller, LeaseLeasesRequest asked) {
+    private CompletableFuture<LeaseLeasesResponse> leases(Principal caller, LeaseLeasesRequest request) {
         return keys.leases(caller)
                 .thenCompose(leases -> headed(caller, revision -> {
                     LeaseLeasesResponse.Builder answer =
@@ -114,7 +115,7 @@ final class LeaseCalls {
                 }));
     }
 
-    /** The answer with this node's revision, which leases do not tell. */
+    /** Builds a response with this node's revision, which lease operations do not return. */
     private <R extends MessageLite> CompletableFuture<R> headed(Principal caller, Function<Long, R> answer) {
         return keys.revision(caller).thenApply(answer);
     }

@@ -34,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The services {@code Lock} and {@code Election}, which are one thing: the leader is who holds the lock. */
+/** The services {@code Lock} and {@code Election}. They share one implementation: the leader is the lock holder. */
 final class LockCalls {
     private static final String LOCK = "v3lockpb.Lock/";
     private static final String ELECTION = "v3electionpb.Election/";
@@ -99,12 +99,12 @@ final class LockCalls {
                         call -> new ObserveStream(call, keys, requests)));
     }
 
-    /** Begins to wait for a turn. */
+    /** Handles a request that waits in a lock queue. */
     private interface Wait<Q extends Message> {
-        CompletableFuture<MessageLite> answer(ServerCall call, Q asked, Waiting<Q> waiting);
+        CompletableFuture<MessageLite> answer(ServerCall call, Q request, Waiting<Q> waiting);
     }
 
-    /** A call that may wait for as long as the client likes. Whoever goes away before the answer gives its place back. */
+    /** A call that waits without a timeout. A client that disconnects before the response leaves the queue. */
     private static final class Waiting<Q extends Message> implements GrpcMethod.Inbound {
         private final ServerCall call;
         private final Parser<Q> parser;
@@ -146,20 +146,20 @@ final class LockCalls {
     /** A position in the queue of a lock or an election. */
     private record Position(Bytes key, long revision, long lease) {}
 
-    private CompletableFuture<MessageLite> lock(ServerCall call, LockRequest asked, Waiting<?> waiting) {
-        Bytes name = RequestMapper.bytes(asked.getName());
-        return acquire(call.principal(), name, asked.getLease(), Bytes.EMPTY, waiting)
+    private CompletableFuture<MessageLite> lock(ServerCall call, LockRequest request, Waiting<?> waiting) {
+        Bytes name = RequestMapper.bytes(request.getName());
+        return acquire(call.principal(), name, request.getLease(), Bytes.EMPTY, waiting)
                 .thenApply(held -> LockResponse.newBuilder()
                         .setHeader(ResponseMapper.header(held.revision))
                         .setKey(ResponseMapper.string(held.key))
                         .build());
     }
 
-    private CompletableFuture<MessageLite> campaign(ServerCall call, CampaignRequest asked, Waiting<?> waiting) {
-        Bytes name = RequestMapper.bytes(asked.getName());
-        Bytes value = RequestMapper.bytes(asked.getValue());
+    private CompletableFuture<MessageLite> campaign(ServerCall call, CampaignRequest request, Waiting<?> waiting) {
+        Bytes name = RequestMapper.bytes(request.getName());
+        Bytes value = RequestMapper.bytes(request.getValue());
         // The callback must not capture the request: its value is not counted during the wait.
-        return acquire(call.principal(), name, asked.getLease(), value, waiting)
+        return acquire(call.principal(), name, request.getLease(), value, waiting)
                 .thenApply(held -> CampaignResponse.newBuilder()
                         .setHeader(ResponseMapper.header(held.revision))
                         .setLeader(LeaderKey.newBuilder()
@@ -175,7 +175,7 @@ final class LockCalls {
             Principal caller, Bytes name, long given, Bytes value, Waiting<?> waiting) {
         LockQueue queue = new LockQueue(keys, caller, name);
         long lease = given != 0 ? given : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        Bytes key = queue.place(lease);
+        Bytes key = queue.keyFor(lease);
         CompletableFuture<Long> joined = given != 0
                 ? queue.join(lease, value)
                 : keys.grantLease(caller, lease, DEFAULT_LEASE_MILLIS).thenCompose(granted -> queue.join(lease, value));
@@ -195,14 +195,14 @@ final class LockCalls {
                 }));
     }
 
-    private CompletableFuture<HeaderResponse> unlock(Principal caller, UnlockRequest asked) {
-        return delete(caller, RequestMapper.bytes(asked.getKey()));
+    private CompletableFuture<HeaderResponse> unlock(Principal caller, UnlockRequest request) {
+        return delete(caller, RequestMapper.bytes(request.getKey()));
     }
 
-    private CompletableFuture<HeaderResponse> resign(Principal caller, ResignRequest asked) {
+    private CompletableFuture<HeaderResponse> resign(Principal caller, ResignRequest request) {
         Operation delete =
-                Operation.Delete.of(RequestMapper.bytes(asked.getLeader().getKey()));
-        return writeIfLeader(caller, asked.getLeader(), delete).thenApply(LockCalls::headed);
+                Operation.Delete.of(RequestMapper.bytes(request.getLeader().getKey()));
+        return writeIfLeader(caller, request.getLeader(), delete).thenApply(LockCalls::headed);
     }
 
     /** Runs the write unless the leader's key has been deleted since its campaign. */
@@ -227,12 +227,12 @@ final class LockCalls {
                 .build();
     }
 
-    /** Whoever leads says something new; fails when it leads no longer. */
-    private CompletableFuture<HeaderResponse> proclaim(Principal caller, ProclaimRequest asked) {
-        LeaderKey leader = asked.getLeader();
+    /** Updates the leader's value. Fails if the caller is no longer the leader. */
+    private CompletableFuture<HeaderResponse> proclaim(Principal caller, ProclaimRequest request) {
+        LeaderKey leader = request.getLeader();
         Bytes key = RequestMapper.bytes(leader.getKey());
         Operation put =
-                Operation.Put.of(key, RequestMapper.bytes(asked.getValue())).withLease(leader.getLease());
+                Operation.Put.of(key, RequestMapper.bytes(request.getValue())).withLease(leader.getLease());
         return writeIfLeader(caller, leader, put).thenApply(done -> {
             if (!KvCalls.result(done, OperationResult.Txn.class).succeeded())
                 throw new CompletionException(
@@ -241,8 +241,8 @@ final class LockCalls {
         });
     }
 
-    private CompletableFuture<LeaderResponse> findLeader(Principal caller, LeaderRequest asked) {
-        return new LockQueue(keys, caller, RequestMapper.bytes(asked.getName()))
+    private CompletableFuture<LeaderResponse> findLeader(Principal caller, LeaderRequest request) {
+        return new LockQueue(keys, caller, RequestMapper.bytes(request.getName()))
                 .first()
                 .thenApply(done -> {
                     LeaderResponse response = leader(done);
@@ -253,7 +253,7 @@ final class LockCalls {
                 });
     }
 
-    /** Who leads; without a key when nobody does. */
+    /** Returns the leader response, which has no key if there is no leader. */
     static LeaderResponse leader(CommandResult done) {
         LeaderResponse.Builder response = LeaderResponse.newBuilder().setHeader(ResponseMapper.header(done.revision()));
         KvCalls.result(done, OperationResult.Range.class).keyValues().stream()

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Those who take turns at a name, as etcd's own clients do it: each has a key below the name that ends with its lease, and
- * the oldest key's turn it is. Callable from any thread.
+ * The queue of a lock or an election, compatible with etcd's own clients. Each waiter has a key below the name that
+ * ends with its lease id, and the oldest key holds the lock. Thread-safe.
  */
 final class LockQueue {
     private static final int FRAGMENT_BYTES = 1 << 20;
@@ -32,7 +32,7 @@ final class LockQueue {
     private final Principal caller;
     private final KeyRange all;
     private final Bytes prefix;
-    // What is waited for at the moment; completed when nobody waits any longer.
+    // The current wait, which leave() completes.
     private volatile CompletableFuture<Void> waiting = new CompletableFuture<>();
     private volatile boolean left;
 
@@ -44,14 +44,14 @@ final class LockQueue {
         this.all = KeyRange.prefix(prefix);
     }
 
-    /** The key of whoever holds this lease. */
-    Bytes place(long lease) {
+    /** Returns the queue key for a lease. */
+    Bytes keyFor(long lease) {
         return prefix.concat(Bytes.utf8(Long.toString(lease, 16)));
     }
 
     /** Joins the queue, or updates the value if the lease is in it. Completes with the revision at which the lease joined. */
     CompletableFuture<Long> join(long lease, Bytes value) {
-        Bytes key = place(lease);
+        Bytes key = keyFor(lease);
         Operation read = Operation.Range.of(KeyRange.key(key));
         Operation join = new Operation.Txn(
                 List.of(Compare.valueIs(key, value)),
@@ -69,7 +69,7 @@ final class LockQueue {
         return range.keyValues().stream().findFirst();
     }
 
-    /** Waits until nobody is left who came before this revision. */
+    /** Completes when no key that was created before this revision is left in the queue. */
     CompletableFuture<Void> await(long joined) {
         Operation.Range before = new Operation.Range(
                 all,
@@ -86,7 +86,7 @@ final class LockQueue {
         });
     }
 
-    /** Whose turn it is, as of the result's revision. */
+    /** Reads the oldest key, which holds the lock as of the result's revision. */
     CompletableFuture<CommandResult> first() {
         Operation.Range oldest = new Operation.Range(
                 all,
@@ -98,7 +98,7 @@ final class LockQueue {
         return keys.read(caller, oldest, ReadLevel.LINEARIZABLE);
     }
 
-    /** Completes at the first change of any place from this revision on, or when {@link #leave} is called. */
+    /** Completes at the first change of the queue from this revision on, or when {@link #leave} is called. */
     CompletableFuture<Void> change(long from) {
         return change(all, from, any -> true);
     }

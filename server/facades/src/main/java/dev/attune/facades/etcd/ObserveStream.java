@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Tells who leads, and whenever somebody else does or the leader says something new. */
+/** Streams the leader of an election: the current one, and each change of the leader or its value. */
 final class ObserveStream implements GrpcMethod.Inbound {
     private static final int CALL_BYTES = 4 << 10;
     private static final long NAME_COPIES = 3;
@@ -19,7 +19,7 @@ final class ObserveStream implements GrpcMethod.Inbound {
     private final ServerCall call;
     private final KeyService keys;
     private final MemoryPool requests;
-    private volatile @Nullable LockQueue turns;
+    private volatile @Nullable LockQueue queue;
     private final AtomicReference<@Nullable Runnable> paused = new AtomicReference<>();
 
     ObserveStream(ServerCall call, KeyService keys, MemoryPool requests) {
@@ -30,17 +30,17 @@ final class ObserveStream implements GrpcMethod.Inbound {
 
     @Override
     public void message(byte[] bytes) {
-        if (turns != null) throw RequestMapper.invalid("several requests on one stream (expected: 1)");
-        LeaderRequest asked = GrpcMethod.parse(LeaderRequest.parser(), bytes);
-        LockQueue found = new LockQueue(keys, call.principal(), RequestMapper.bytes(asked.getName()));
-        turns = found;
+        if (queue != null) throw RequestMapper.invalid("several requests on one stream (expected: 1)");
+        LeaderRequest request = GrpcMethod.parse(LeaderRequest.parser(), bytes);
+        LockQueue found = new LockQueue(keys, call.principal(), RequestMapper.bytes(request.getName()));
+        queue = found;
         call.onRoom(this::resume);
         // The read continues if the client cancels the call.
         report(found, 0, requests.during(CALL_BYTES + NAME_COPIES * bytes.length, found::first));
     }
 
     /** @param reportedRevision the revision of the last response */
-    private void look(LockQueue at, long reportedRevision) {
+    private void readLeader(LockQueue at, long reportedRevision) {
         report(at, reportedRevision, at.first());
     }
 
@@ -51,7 +51,7 @@ final class ObserveStream implements GrpcMethod.Inbound {
                     if (leader.hasKv() && changed != reportedRevision) {
                         // A slow client gets the newest leader when it has caught up.
                         if (!call.hasRoom()) {
-                            paused.set(() -> look(at, reportedRevision));
+                            paused.set(() -> readLeader(at, reportedRevision));
                             resume();
                             return;
                         }
@@ -59,7 +59,7 @@ final class ObserveStream implements GrpcMethod.Inbound {
                     }
                     at.change(done.revision() + 1).whenComplete((next, failure) -> {
                         if (failure != null) call.fail(failure);
-                        else if (!at.hasLeft()) look(at, changed);
+                        else if (!at.hasLeft()) readLeader(at, changed);
                     });
                 })
                 .whenComplete((done, failure) -> {
@@ -78,7 +78,7 @@ final class ObserveStream implements GrpcMethod.Inbound {
     @Override
     public void over() {
         paused.set(null);
-        LockQueue at = turns;
+        LockQueue at = queue;
         if (at != null) at.leave();
     }
 }

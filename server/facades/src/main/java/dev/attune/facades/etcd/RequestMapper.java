@@ -15,7 +15,7 @@ import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** etcd's requests as operations of the store. */
+/** Converts etcd's requests to store operations. */
 final class RequestMapper {
     private RequestMapper() {}
 
@@ -24,50 +24,50 @@ final class RequestMapper {
         return new KeyRange(bytes(key), bytes(end));
     }
 
-    static Operation.Range range(RangeRequest asked) {
+    static Operation.Range range(RangeRequest request) {
         return new Operation.Range(
-                keys(asked.getKey(), asked.getRangeEnd()),
-                Math.max(0, asked.getLimit()),
-                Math.max(0, asked.getRevision()),
+                keys(request.getKey(), request.getRangeEnd()),
+                Math.max(0, request.getLimit()),
+                Math.max(0, request.getRevision()),
                 new Operation.Sort(
-                        pick(Operation.Sort.Target.values(), asked.getSortTargetValue(), "sort option"),
-                        pick(Operation.Sort.Order.values(), asked.getSortOrderValue(), "sort option")),
-                asked.getCountOnly()
+                        pick(Operation.Sort.Target.values(), request.getSortTargetValue(), "sort option"),
+                        pick(Operation.Sort.Order.values(), request.getSortOrderValue(), "sort option")),
+                request.getCountOnly()
                         ? Operation.View.COUNT_ONLY
-                        : asked.getKeysOnly() ? Operation.View.KEYS_ONLY : Operation.View.FULL,
+                        : request.getKeysOnly() ? Operation.View.KEYS_ONLY : Operation.View.FULL,
                 new Operation.Filter(
-                        asked.getMinModRevision(),
-                        asked.getMaxModRevision(),
-                        asked.getMinCreateRevision(),
-                        asked.getMaxCreateRevision()));
+                        request.getMinModRevision(),
+                        request.getMaxModRevision(),
+                        request.getMinCreateRevision(),
+                        request.getMaxCreateRevision()));
     }
 
-    static Operation.Put put(PutRequest asked) {
-        if (asked.getKey().isEmpty()) throw invalid("key is not provided");
-        if (asked.getIgnoreValue() && !asked.getValue().isEmpty()) throw invalid("value is provided");
-        if (asked.getIgnoreLease() && asked.getLease() != 0) throw invalid("lease is provided");
+    static Operation.Put put(PutRequest request) {
+        if (request.getKey().isEmpty()) throw invalid("key is not provided");
+        if (request.getIgnoreValue() && !request.getValue().isEmpty()) throw invalid("value is provided");
+        if (request.getIgnoreLease() && request.getLease() != 0) throw invalid("lease is provided");
         return new Operation.Put(
-                bytes(asked.getKey()),
-                bytes(asked.getValue()),
-                asked.getLease(),
-                asked.getPrevKv(),
-                asked.getIgnoreValue(),
-                asked.getIgnoreLease());
+                bytes(request.getKey()),
+                bytes(request.getValue()),
+                request.getLease(),
+                request.getPrevKv(),
+                request.getIgnoreValue(),
+                request.getIgnoreLease());
     }
 
-    static Operation.Delete delete(DeleteRangeRequest asked) {
-        return new Operation.Delete(keys(asked.getKey(), asked.getRangeEnd()), asked.getPrevKv());
+    static Operation.Delete delete(DeleteRangeRequest request) {
+        return new Operation.Delete(keys(request.getKey(), request.getRangeEnd()), request.getPrevKv());
     }
 
-    static Operation.Txn txn(TxnRequest asked) {
-        List<Compare> compares = new ArrayList<>(asked.getCompareCount());
-        for (dev.attune.facades.etcd.wire.Compare each : asked.getCompareList()) compares.add(compare(each));
-        return new Operation.Txn(compares, operations(asked.getSuccessList()), operations(asked.getFailureList()));
+    static Operation.Txn txn(TxnRequest request) {
+        List<Compare> compares = new ArrayList<>(request.getCompareCount());
+        for (dev.attune.facades.etcd.wire.Compare each : request.getCompareList()) compares.add(compare(each));
+        return new Operation.Txn(compares, operations(request.getSuccessList()), operations(request.getFailureList()));
     }
 
-    private static List<Operation> operations(List<RequestOp> asked) {
-        List<Operation> operations = new ArrayList<>(asked.size());
-        for (RequestOp each : asked)
+    private static List<Operation> operations(List<RequestOp> request) {
+        List<Operation> operations = new ArrayList<>(request.size());
+        for (RequestOp each : request)
             operations.add(
                     switch (each.getRequestCase()) {
                         case REQUEST_RANGE -> range(each.getRequestRange());
@@ -79,25 +79,25 @@ final class RequestMapper {
         return operations;
     }
 
-    private static Compare compare(dev.attune.facades.etcd.wire.Compare asked) {
-        Compare.Target target = pick(Compare.Target.values(), asked.getTargetValue(), "compare target");
+    private static Compare compare(dev.attune.facades.etcd.wire.Compare request) {
+        Compare.Target target = pick(Compare.Target.values(), request.getTargetValue(), "compare target");
         long number =
                 switch (target) {
-                    case VERSION -> asked.getVersion();
-                    case CREATE_REVISION -> asked.getCreateRevision();
-                    case MOD_REVISION -> asked.getModRevision();
-                    case LEASE -> asked.getLease();
+                    case VERSION -> request.getVersion();
+                    case CREATE_REVISION -> request.getCreateRevision();
+                    case MOD_REVISION -> request.getModRevision();
+                    case LEASE -> request.getLease();
                     case VALUE -> 0;
                 };
         return new Compare(
-                keys(asked.getKey(), asked.getRangeEnd()),
+                keys(request.getKey(), request.getRangeEnd()),
                 target,
-                pick(Compare.Relation.values(), asked.getResultValue(), "compare result"),
+                pick(Compare.Relation.values(), request.getResultValue(), "compare result"),
                 number,
-                bytes(asked.getValue()));
+                bytes(request.getValue()));
     }
 
-    /** The constant with this number; both sides number them alike. */
+    /** Returns the constant whose ordinal is the protobuf number. Both enums must have the same order. */
     private static <E> E pick(E[] constants, int number, String what) {
         if (number < 0 || number >= constants.length) throw invalid("invalid " + what);
         return constants[number];

@@ -15,19 +15,19 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.store.WatchEvents;
 
-/** Results of the store as etcd's responses. */
+/** Converts store results to etcd's responses. */
 final class ResponseMapper {
-    /** Clients want numbers for cluster and member, and compare them only with each other. */
-    static final long ONLY = 1;
+    /** The cluster id, member id and term. Clients need these numbers, but only compare them with each other. */
+    static final long FIXED_ID = 1;
 
     private ResponseMapper() {}
 
     static ResponseHeader header(long revision) {
         return ResponseHeader.newBuilder()
-                .setClusterId(ONLY)
-                .setMemberId(ONLY)
+                .setClusterId(FIXED_ID)
+                .setMemberId(FIXED_ID)
                 .setRevision(revision)
-                .setRaftTerm(ONLY)
+                .setRaftTerm(FIXED_ID)
                 .build();
     }
 
@@ -114,7 +114,7 @@ final class ResponseMapper {
                 .build();
     }
 
-    /** Without a copy: neither side ever writes to the array. */
+    /** Wraps the bytes without copying, because neither side modifies the array. */
     static ByteString string(Bytes bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }

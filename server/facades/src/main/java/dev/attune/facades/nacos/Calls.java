@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC of 2.x and 3.x clients. A client has one connection: on it a stream, on which the server pushes, and calls with
- * one question and one answer. A refusal is an answer too.
+ * The gRPC API for Nacos 2.x and 3.x clients. A client's single connection carries unary calls and a stream for server
+ * pushes. Errors are sent as ordinary responses.
  */
 final class Calls {
     private static final Logger LOG = LoggerFactory.getLogger(Calls.class);
@@ -68,30 +68,35 @@ final class Calls {
                 call, listening, configs.places(), services.streams(), services.instances(), clients);
     }
 
-    private CompletableFuture<Payload> answer(GrpcCall call, Payload question) {
-        NacosMessage asked = NacosMessage.read(question, call::reserve);
-        if (asked.kind().equals("ServerCheckRequest"))
+    private CompletableFuture<Payload> answer(GrpcCall call, Payload payload) {
+        NacosMessage request = NacosMessage.read(payload, call::reserve);
+        if (request.kind().equals("ServerCheckRequest"))
             return answered(
                     "ServerCheckResponse",
-                    ok(asked)
+                    ok(request)
                             .put(
                                     "connectionId",
                                     String.valueOf(call.connection().remoteAddress()))
                             .put("supportAbilityNegotiation", true));
         ConnectedClient client = clients.get(call.connection());
         if (client == null)
-            return answered("ErrorResponse", failed(asked, NOT_REGISTERED, "Connection is unregistered."));
-        return switch (asked.kind()) {
-            case "HealthCheckRequest" -> answered("HealthCheckResponse", ok(asked));
-            case "ConfigQueryRequest" -> guarded(asked, "ConfigQueryResponse", caller -> query(caller, client, asked));
-            case "ConfigPublishRequest" -> guarded(asked, "ConfigPublishResponse", caller -> publish(caller, asked));
-            case "ConfigRemoveRequest" -> guarded(asked, "ConfigRemoveResponse", caller -> remove(caller, asked));
+            return answered("ErrorResponse", failed(request, NOT_REGISTERED, "Connection is unregistered."));
+        return switch (request.kind()) {
+            case "HealthCheckRequest" -> answered("HealthCheckResponse", ok(request));
+            case "ConfigQueryRequest" ->
+                guarded(request, "ConfigQueryResponse", caller -> query(caller, client, request));
+            case "ConfigPublishRequest" ->
+                guarded(request, "ConfigPublishResponse", caller -> publish(caller, request));
+            case "ConfigRemoveRequest" -> guarded(request, "ConfigRemoveResponse", caller -> remove(caller, request));
             case "ConfigBatchListenRequest" ->
-                guarded(asked, "ConfigChangeBatchListenResponse", caller -> listen(caller, client, asked));
+                guarded(request, "ConfigChangeBatchListenResponse", caller -> listen(caller, client, request));
             default ->
                 answered(
                         "ErrorResponse",
-                        failed(asked, NOT_SERVED, NacosErrors.message(notServed.refusal(asked.kind(), client.name()))));
+                        failed(
+                                request,
+                                NOT_SERVED,
+                                NacosErrors.message(notServed.refusal(request.kind(), client.name()))));
         };
     }
 
@@ -99,32 +104,32 @@ final class Calls {
         return CompletableFuture.completedFuture(NacosMessage.write(kind, body));
     }
 
-    private static ObjectNode ok(NacosMessage asked) {
-        return result(asked, OK, 0).put("success", true);
+    private static ObjectNode ok(NacosMessage request) {
+        return result(request, OK, 0).put("success", true);
     }
 
-    private static ObjectNode failed(NacosMessage asked, int code, String message) {
-        return result(asked, FAILED, code).put("success", false).put("message", message);
+    private static ObjectNode failed(NacosMessage request, int code, String message) {
+        return result(request, FAILED, code).put("success", false).put("message", message);
     }
 
-    private static ObjectNode result(NacosMessage asked, int result, int code) {
+    private static ObjectNode result(NacosMessage request, int result, int code) {
         ObjectNode body = Json.object().put("resultCode", result).put("errorCode", code);
-        String id = asked.text("requestId");
+        String id = request.text("requestId");
         return id.isEmpty() ? body : body.put("requestId", id);
     }
 
-    /** What is done for a known caller. */
+    /** Handles a request of an authenticated caller. */
     private interface Step {
         CompletableFuture<ObjectNode> of(Principal caller);
     }
 
-    /** The answer of this kind, which tells also why there is none. */
-    private CompletableFuture<Payload> guarded(NacosMessage asked, String kind, Step step) {
-        return callers.of(asked.token()).thenCompose(step::of).handle((done, failure) -> {
+    /** Authenticates the caller and runs the step. A failure becomes an error response of the same kind. */
+    private CompletableFuture<Payload> guarded(NacosMessage request, String kind, Step step) {
+        return callers.of(request.token()).thenCompose(step::of).handle((done, failure) -> {
             if (failure == null) return NacosMessage.write(kind, complete(kind, done));
             int status = NacosErrors.status(failure);
-            if (status == FAILED) LOG.warn("event=nacos-call-failed call={}", asked.kind(), failure);
-            return NacosMessage.write(kind, complete(kind, failed(asked, status, NacosErrors.message(failure))));
+            if (status == FAILED) LOG.warn("event=nacos-call-failed call={}", request.kind(), failure);
+            return NacosMessage.write(kind, complete(kind, failed(request, status, NacosErrors.message(failure))));
         });
     }
 
@@ -136,39 +141,39 @@ final class Calls {
         return response;
     }
 
-    private CompletableFuture<ObjectNode> query(Principal caller, ConnectedClient client, NacosMessage asked) {
-        NacosCaller asking = client.asking(asked.address()).with("tag", asked.text("tag"));
+    private CompletableFuture<ObjectNode> query(Principal caller, ConnectedClient client, NacosMessage request) {
+        NacosCaller asking = client.asking(request.address()).with("tag", request.text("tag"));
         return configs.read(
                 caller,
-                asked.key(),
+                request.key(),
                 asking,
-                found -> found.map(view -> view.putQueryFields(ok(asked)))
-                        .orElseGet(() -> failed(asked, NO_SUCH_CONFIG, "config data not exist")),
+                found -> found.map(view -> view.putQueryFields(ok(request)))
+                        .orElseGet(() -> failed(request, NO_SUCH_CONFIG, "config data not exist")),
                 this::onWorker);
     }
 
-    private CompletableFuture<ObjectNode> publish(Principal caller, NacosMessage asked) {
-        JsonNode more = asked.body().path("additionMap");
+    private CompletableFuture<ObjectNode> publish(Principal caller, NacosMessage request) {
+        JsonNode more = request.body().path("additionMap");
         UnsupportedFields.requireNone(name -> NacosMessage.text(more, name), true);
-        if (!asked.body().path("content").isTextual())
+        if (!request.body().path("content").isTextual())
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "content: missing");
         Configs.Publication wanted = new Configs.Publication(
-                asked.text("content"),
-                asked.text("casMd5"),
+                request.text("content"),
+                request.text("casMd5"),
                 NacosMessage.text(more, "betaIps"),
                 new ReleaseMessage(NacosMessage.text(more, "desc"), "", NacosMessage.text(more, "src_user")),
                 ConfigMetadata.parse(name -> NacosMessage.text(more, name)));
         return onWorker(() -> {
-            configs.publish(caller, asked.key(), wanted);
-            return ok(asked);
+            configs.publish(caller, request.key(), wanted);
+            return ok(request);
         });
     }
 
-    private CompletableFuture<ObjectNode> remove(Principal caller, NacosMessage asked) {
-        UnsupportedFields.requireNone(asked::text, true);
+    private CompletableFuture<ObjectNode> remove(Principal caller, NacosMessage request) {
+        UnsupportedFields.requireNone(request::text, true);
         return onWorker(() -> {
-            configs.remove(caller, asked.key());
-            return ok(asked);
+            configs.remove(caller, request.key());
+            return ok(request);
         });
     }
 
@@ -177,16 +182,16 @@ final class Calls {
         return CompletableFuture.supplyAsync(() -> memory.run(call), services.workers());
     }
 
-    private CompletableFuture<ObjectNode> listen(Principal caller, ConnectedClient client, NacosMessage asked) {
+    private CompletableFuture<ObjectNode> listen(Principal caller, ConnectedClient client, NacosMessage request) {
         Map<ConfigKey, String> has = new LinkedHashMap<>();
-        for (JsonNode each : asked.body().path("configListenContexts"))
+        for (JsonNode each : request.body().path("configListenContexts"))
             has.put(NacosMessage.key(each), NacosMessage.text(each, "md5"));
-        if (!asked.body().path("listen").asBoolean(true)) {
+        if (!request.body().path("listen").asBoolean(true)) {
             client.ignore(has.keySet());
-            return CompletableFuture.completedFuture(ok(asked));
+            return CompletableFuture.completedFuture(ok(request));
         }
         return client.listen(caller, has).thenApply(changed -> {
-            ObjectNode answer = ok(asked);
+            ObjectNode answer = ok(request);
             ArrayNode all = answer.putArray("changedConfigs");
             // Clients look up the results by the names in their request.
             for (ConfigKey each : changed)

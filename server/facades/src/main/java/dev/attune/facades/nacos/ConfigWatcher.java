@@ -121,7 +121,7 @@ final class ConfigWatcher {
             return files.follow(
                     caller, client.instance(target), Set.of(target.file()), 0, new FollowedFiles.Listener() {
                         @Override
-                        public void gets(ConfigUpdate update) {
+                        public void onUpdate(ConfigUpdate update) {
                             run(() -> handler.accept(update));
                         }
 

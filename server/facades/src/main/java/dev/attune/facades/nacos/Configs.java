@@ -83,7 +83,8 @@ final class Configs {
     }
 
     /**
-     * Completes with the response for what a client gets. Of the metadata, only the type is set. Never blocks.
+     * Completes with the response for what a client gets. Of the metadata, only the type is set. Does not block: a read
+     * that would wait runs through {@code onWorker}.
      *
      * @param respond gets an empty value if the configuration does not exist or the caller may not read it
      * @param onWorker runs a blocking step of the request
@@ -201,7 +202,7 @@ final class Configs {
         List<String> all = new ArrayList<>();
         for (String each : Parameters.split("betaIps", addresses, ",")) if (!each.isBlank()) all.add(each.strip());
         try {
-            // Everybody at these addresses gets it, so there is no share to draw.
+            // Every client at these addresses gets the release, so no percentage is sampled.
             return new GrayDraft(BETA, new Audience(Set.of(), all, Map.of(), Audience.EVERYONE), -1, "");
         } catch (IllegalArgumentException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "betaIps: " + e.getMessage(), e);
@@ -238,7 +239,7 @@ final class Configs {
                 String.join(",", rule.audience().addresses()));
     }
 
-    /** Returns what the call gives; empty when that is not there. */
+    /** Returns the result of the call, or empty if it fails with {@code NOT_FOUND}. */
     static <T> Optional<T> found(Supplier<T> call) {
         try {
             return Optional.of(call.get());

@@ -29,8 +29,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A 2.x or 3.x client: the stream on which it is pushed what changes, and what it listens to. It is notified which
- * configuration has changed, and asks for the content itself. Callable from any thread.
+ * A Nacos 2.x or 3.x client: its push stream and the configurations that it listens to. A push only names the changed
+ * configuration, and the client then fetches the content. Thread-safe.
  */
 final class ConnectedClient implements GrpcMethod.Inbound {
     private static final int LISTENS_MAX = 10_000;
@@ -39,8 +39,8 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     private static final int LISTEN_BYTES = 512;
     private static final int MD5_LENGTH = 32;
     private static final String LABEL_PREFIX = "app_";
-    // Clients wait three seconds for the answer.
-    private static final long LOOK_MILLIS_MAX = 2_000;
+    // Clients wait three seconds for the response.
+    private static final long LOAD_MILLIS_MAX = 2_000;
 
     private final GrpcCall call;
     private final ConfigWatcher listening;
@@ -50,7 +50,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     private final Map<HttpConnection, ConnectedClient> clients;
     private final Reservation held;
     private volatile NacosCaller client = new NacosCaller("", Map.of());
-    // All below: under this object's lock.
+    // This and the following fields are guarded by this.
     private final Map<ConfigKey, Listen> listens = new HashMap<>();
     private final Map<ConfigKey, Push> unconfirmed = new LinkedHashMap<>();
     private final Map<InstanceSpec, ListedInstance> listed = new HashMap<>();
@@ -110,21 +110,21 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         held.require(HeapSizes.estimate(client.labels()) + (listens.size() + added) * LISTEN_BYTES);
     }
 
-    /** This client, at the address that it reports with a question. */
+    /** Returns this client with the address that it reports in a request. */
     NacosCaller asking(String address) {
         NacosCaller known = client;
         return address.isEmpty() ? known : new NacosCaller(address, known.labels());
     }
 
-    /** Who it is, for the log. */
+    /** Returns the client's address and version, for the log. */
     String name() {
         return client.address() + " " + client.labels().getOrDefault("client", "unknown");
     }
 
     /**
-     * Listens to these configurations too, and completes with those that are not what the client has.
+     * Adds listeners, and completes with the configurations that differ from the client's.
      *
-     * @param has by configuration the MD5 of what it has
+     * @param has the MD5 of the client's content, by configuration
      */
     CompletableFuture<List<ConfigKey>> listen(Principal caller, Map<ConfigKey, String> has) {
         List<Listen> asked = new ArrayList<>();
@@ -138,7 +138,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
                 throw new AttuneException(
                         ErrorCode.TOO_LARGE, "configListenContexts: more than " + LISTENS_MAX + " on one connection");
             reserve(added);
-            // The stream ends with the rights that it rests on, and the client comes again.
+            // The stream closes when the caller loses its permissions, and the client reconnects.
             rights.computeIfAbsent(
                     caller.tokenId(),
                     token -> streams.add(
@@ -158,7 +158,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
             });
         }
         return CompletableFuture.allOf(asked.stream().map(each -> each.known).toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, LOOK_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, LOAD_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .thenApply(done -> asked.stream()
                         .filter(Listen::differs)
                         .map(each -> each.key)
@@ -172,7 +172,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         return entry;
     }
 
-    /** Listens to these no longer. */
+    /** Removes these listeners. */
     synchronized void ignore(Collection<ConfigKey> keys) {
         for (ConfigKey key : keys) {
             Listen one = listens.remove(key);
@@ -185,7 +185,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     private synchronized void push(PushMessages.PushMessage notice, int times) {
         if (over) return;
         unconfirmed.put(notice.key(), new Push(notice, times));
-        // One that takes nothing is given up when it has not confirmed for long.
+        // A client that does not read is disconnected after several unconfirmed pushes.
         if (call.hasRoom()) call.send(notice.message());
     }
 
@@ -193,9 +193,9 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         unconfirmed.values().removeIf(each -> each.notice.id().equals(id));
     }
 
-    /** Tells again what was not confirmed. */
+    /** Sends unconfirmed pushes again. */
     @Override
-    public void quiet() {
+    public void onIdle() {
         List<Push> late;
         synchronized (this) {
             late = List.copyOf(unconfirmed.values());
@@ -237,7 +237,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         private final ListedInstance entry;
         private final CompletableFuture<Void> known = new CompletableFuture<>();
         private @Nullable Runnable closeWatch;
-        // All below: under this object's lock.
+        // This and the following fields are guarded by this.
         private String has = "";
         private @Nullable String served;
         private boolean answered;
@@ -263,7 +263,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
             has = md5.substring(0, Math.min(md5.length(), MD5_LENGTH + 1));
         }
 
-        /** Whether the client would get something else than it has; from then on it is pushed what changes. */
+        /** Returns whether the served content differs from the client's. Later changes are pushed. */
         synchronized boolean differs() {
             answered = true;
             return served != null && !NacosConfig.isKnown(served, has);
@@ -271,7 +271,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
 
         @Override
         public void serves(Optional<NacosConfig> config, ConfigUpdate update) {
-            entry.given(config.map(each -> each.file().file()).orElse(file), update);
+            entry.recordDelivery(config.map(each -> each.file().file()).orElse(file), update);
             serves(config.map(NacosConfig::md5).orElse(NacosConfig.NOTHING), update.revision());
         }
 
@@ -287,7 +287,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
 
         @Override
         public void ended(AttuneException why) {
-            // Another node may know more.
+            // The client reconnects, and another node may be able to serve it.
             call.fail(why);
         }
 

@@ -8,9 +8,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The two lists of a long poll: what a client has, and what of it has changed. */
+/** Encodes the two lists of a long poll: the client's configurations, and those that have changed. */
 final class ListeningForm {
-    /** Clients ask for so many at a time. */
+    /** The batch size of Nacos clients. */
     static final int KEYS_MAX = 3_000;
 
     private static final String FIELD = "\u0002";
@@ -18,7 +18,7 @@ final class ListeningForm {
 
     private ListeningForm() {}
 
-    /** By configuration the MD5 of what the client has. */
+    /** Parses the request, and returns the MD5 of the client's content by configuration. */
     static Map<ConfigKey, String> read(String text) {
         Map<ConfigKey, String> has = new LinkedHashMap<>();
         for (String line : text.split(LINE, KEYS_MAX + 2)) {
@@ -34,7 +34,7 @@ final class ListeningForm {
         return has;
     }
 
-    /** The answer that names these; empty for none. */
+    /** Returns the response body that lists the changed configurations; empty for none. */
     static String write(Collection<ConfigKey> changed) {
         StringBuilder text = new StringBuilder();
         for (ConfigKey each : changed) {

@@ -20,13 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The question of 1.x clients: which of these configurations are not what I have? It is answered when the present state of
- * all is known and one differs, else when one changes, else when its time is over. A parked one costs memory only. Callable
- * from any thread.
+ * The long polls of Nacos 1.x clients. A poll completes when the state of all its configurations is known and one
+ * differs from the client's, or when one changes later, or on timeout. A waiting poll needs no thread. Thread-safe.
  */
 final class LongPolls {
     /** The time to load the current state, after which the response says that nothing changed. */
-    private static final Duration LOOK_MAX = Duration.ofSeconds(5);
+    private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(5);
     // In addition to the subscription, which a file that the caller may not read does not have.
     private static final long LISTEN_BYTES = 384;
 
@@ -43,10 +42,10 @@ final class LongPolls {
     }
 
     /**
-     * Completes with the configurations that differ; with none when the time is over.
+     * Completes with the configurations that differ, or with an empty list on timeout.
      *
-     * @param has by configuration the MD5 of what the client has
-     * @param hold how long it waits for a change; zero to tell the present state only
+     * @param has the MD5 of the client's content, by configuration
+     * @param hold how long to wait for a change; zero to report only the current state
      */
     CompletableFuture<List<ConfigKey>> ask(
             Principal caller, NacosCaller client, Map<ConfigKey, String> has, Duration hold) {
@@ -57,7 +56,8 @@ final class LongPolls {
         try {
             has.forEach((key, md5) -> {
                 Coordinate file = places.file(key);
-                Question one = new Question(poll, key, md5, file.file(), clients.asks(caller, client.instance(file)));
+                PolledConfig one = new PolledConfig(
+                        poll, key, md5, file.file(), clients.recordPoll(caller, client.instance(file)));
                 try {
                     open.add(listening.watch(caller, file, client, one));
                 } catch (AttuneException e) {
@@ -70,14 +70,14 @@ final class LongPolls {
             open.forEach(Runnable::run);
             throw e;
         }
-        Duration atMost = hold.isZero() ? LOOK_MAX : hold;
+        Duration atMost = hold.isZero() ? LOAD_TIMEOUT : hold;
         poll.answer
                 .completeOnTimeout(List.of(), atMost.toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((done, failure) -> open.forEach(Runnable::run));
         return poll.answer;
     }
 
-    /** One client that waits. */
+    /** One waiting request. */
     private static final class Poll {
         final CompletableFuture<List<ConfigKey>> answer = new CompletableFuture<>();
         private final boolean parks;
@@ -97,8 +97,8 @@ final class LongPolls {
         }
     }
 
-    /** One configuration that it asks for. */
-    private static final class Question implements ConfigWatcher.Listener {
+    /** One configuration in a poll. */
+    private static final class PolledConfig implements ConfigWatcher.Listener {
         private final Poll poll;
         private final ConfigKey key;
         private final String has;
@@ -106,7 +106,7 @@ final class LongPolls {
         private final ListedInstance client;
         private boolean known;
 
-        Question(Poll poll, ConfigKey key, String has, String file, ListedInstance client) {
+        PolledConfig(Poll poll, ConfigKey key, String has, String file, ListedInstance client) {
             this.poll = poll;
             this.key = key;
             this.has = has;
@@ -116,7 +116,7 @@ final class LongPolls {
 
         @Override
         public void serves(Optional<NacosConfig> config, ConfigUpdate update) {
-            client.given(config.map(each -> each.file().file()).orElse(file), update);
+            client.recordDelivery(config.map(each -> each.file().file()).orElse(file), update);
             serves(config.map(NacosConfig::md5).orElse(NacosConfig.NOTHING));
         }
 

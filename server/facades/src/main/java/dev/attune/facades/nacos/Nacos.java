@@ -21,22 +21,25 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Nacos' configuration: HTTP on one port, and gRPC a thousand above it, where its clients expect it. */
+/**
+ * The compatibility API for Nacos' config service: HTTP on one port, and gRPC on that port plus 1000, as clients
+ * expect.
+ */
 public final class Nacos implements ForeignProtocol {
     private static final String ENVIRONMENT = "env";
     private static final int GRPC_PORT_ABOVE = 1_000;
     /** Longer than a long poll and the pause before the next. */
-    private static final Duration SILENT_MAX = Duration.ofMinutes(2);
+    private static final Duration INSTANCE_EXPIRY = Duration.ofMinutes(2);
 
-    private final HttpTimeouts pace;
+    private final HttpTimeouts timeouts;
 
     public Nacos() {
         this(HttpTimeouts.usual());
     }
 
-    /** @param pace the time after which an unconfirmed notification is sent again */
-    Nacos(HttpTimeouts pace) {
-        this.pace = pace;
+    /** @param timeouts an unconfirmed notification is sent again after the heartbeat interval */
+    Nacos(HttpTimeouts timeouts) {
+        this.timeouts = timeouts;
     }
 
     @Override
@@ -69,7 +72,7 @@ public final class Nacos implements ForeignProtocol {
         for (String prefix : List.of("/nacos/v2/", "/nacos/v3/"))
             http.facade(new Facade(name(), prefix, false, Credential.NONE, NacosErrors::rewriteAsResult));
         NacosRouter router = new NacosRouter(http, callers);
-        PollingInstances polling = new PollingInstances(services, SILENT_MAX);
+        PollingInstances polling = new PollingInstances(services, INSTANCE_EXPIRY);
         new NacosConfigRoutes(
                         configs,
                         new LongPolls(
@@ -88,8 +91,8 @@ public final class Nacos implements ForeignProtocol {
 
         RouteTable grpc = table();
         Calls calls = new Calls(configs, listening, callers, services, notServed);
-        grpc.guest(new GrpcEndpoint(
-                services.vertx(), services.streams(), pace, Route.BODY_BYTES_CAP, GrpcStatus::of, calls.methods()));
+        grpc.addStreamingProtocol(new GrpcEndpoint(
+                services.vertx(), services.streams(), timeouts, Route.BODY_BYTES_CAP, GrpcStatus::of, calls.methods()));
 
         SortedMap<Integer, RouteTable> ports = new TreeMap<>();
         ports.put(0, http);
@@ -97,7 +100,7 @@ public final class Nacos implements ForeignProtocol {
         return ports;
     }
 
-    /** Callers name their token among the parameters or in the message, so the services' callers are found later. */
+    /** The token is in the parameters or in the message, so the handlers authenticate instead of the listener. */
     private static RouteTable table() {
         return new RouteTable().facade(new Facade("nacos", "/", false, Credential.NONE, NacosErrors::translateProblem));
     }

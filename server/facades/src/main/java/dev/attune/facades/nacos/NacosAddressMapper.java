@@ -6,7 +6,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 
 /**
- * Where Nacos' configurations lie: a namespace is an environment, a group an application and a data id a file.
+ * Maps Nacos' names to files: a namespace is an environment, a group an application, and a dataId a file.
  *
  * @param publicEnvironment the environment of the public namespace
  */

@@ -41,7 +41,10 @@ final class NacosAuthenticator {
                 .orElse("");
     }
 
-    /** Who holds the token, or what callers without one are; fails with {@code UNAUTHENTICATED} for nobody. */
+    /**
+     * Completes with the token's owner, or with the anonymous token's if it is empty. Fails with
+     * {@code UNAUTHENTICATED} if there is neither.
+     */
     CompletableFuture<Principal> of(String token) {
         return authorizer
                 .authenticate(token.isEmpty() ? Optional.empty() : Optional.of(token))

@@ -7,19 +7,19 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Who asks, as gray rules see it.
+ * A Nacos client, as canary rules match it.
  *
- * @param address as the client reports it, else that of its connection
- * @param labels what it says of itself
+ * @param address as the client reports it, or else that of its connection
+ * @param labels the labels that it reports
  */
 record NacosCaller(String address, Map<String, String> labels) {
-    /** One for whom no gray rule is. */
+    /** A client with no address and no labels of its own. */
     static final NacosCaller ANYBODY = new NacosCaller("", Map.of());
 
     private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]+");
     private static final int ADDRESS_LENGTH_MAX = 64;
 
-    /** What is too long or too much for a label is left out: nothing can ask for it. */
+    /** Drops an address or labels that exceed the limits, because no rule can match them. */
     NacosCaller {
         if (address.length() > ADDRESS_LENGTH_MAX) address = "";
         Map<String, String> kept = new TreeMap<>();
@@ -33,7 +33,7 @@ record NacosCaller(String address, Map<String, String> labels) {
         labels = Map.copyOf(kept);
     }
 
-    /** The same with one more label, unless it is empty. */
+    /** Returns a copy with one more label, unless the value is empty. */
     NacosCaller with(String label, String value) {
         if (value.isEmpty()) return this;
         Map<String, String> more = new TreeMap<>(labels);

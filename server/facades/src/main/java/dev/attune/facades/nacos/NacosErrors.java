@@ -10,20 +10,20 @@ import dev.attune.model.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The error responses for Nacos clients. They go on to the next server for 500, 502 and 503, log in again for
- * 403, and give up for all else.
+ * Formats errors for Nacos clients. They try the next server after 500, 502 and 503, log in again after 403, and
+ * otherwise give up.
  */
 final class NacosErrors {
     /** Starts the message about a missing parameter. */
     static final String MISSING = "Required parameter";
 
     private static final int SERVER_ERROR = 500;
-    private static final int NO_RIGHT = 403;
+    private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
 
     private NacosErrors() {}
 
-    /** The refusal over HTTP: the reason as text. */
+    /** Converts a problem document to a plain-text error. */
     static Reply translateProblem(Reply problem, @Nullable String contentType) {
         JsonNode document = Json.tree(problem.body());
         ErrorCode code = ErrorCode.valueOf(document.path("code").asText(ErrorCode.INTERNAL.name()));
@@ -56,10 +56,10 @@ final class NacosErrors {
         return new NacosApi.Result(20_004, "resource not found", detail);
     }
 
-    /** The number that tells a failure, over HTTP and in gRPC's answers. */
+    /** Returns the status for a failure, over HTTP and in gRPC responses. */
     static int status(ErrorCode code) {
         return switch (code) {
-            case UNAUTHENTICATED, PERMISSION_DENIED -> NO_RIGHT;
+            case UNAUTHENTICATED, PERMISSION_DENIED -> FORBIDDEN;
             case OVERLOADED, NOT_LEADER, UNAVAILABLE -> UNAVAILABLE;
             case OUTCOME_UNKNOWN, DEADLINE_EXCEEDED, NO_SPACE -> SERVER_ERROR;
             default -> Problems.status(code);
@@ -70,7 +70,7 @@ final class NacosErrors {
         return Problems.unwrap(failure) instanceof AttuneException known ? status(known.code()) : SERVER_ERROR;
     }
 
-    /** The reason in words; of a failure that is not ours nothing about the inside. */
+    /** Returns the message for a failure. An unexpected exception reveals no internal details. */
     static String message(Throwable failure) {
         return Problems.unwrap(failure) instanceof AttuneException known
                 ? String.valueOf(known.getMessage())

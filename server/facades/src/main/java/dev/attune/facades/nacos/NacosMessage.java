@@ -14,10 +14,10 @@ import java.util.function.LongConsumer;
 /**
  * A gRPC message of a client.
  *
- * @param kind what it is, for instance {@code ConfigQueryRequest}
- * @param token the caller's; empty without one
- * @param address the client's own, as it reports it
- * @param body its fields
+ * @param kind its type, such as {@code ConfigQueryRequest}
+ * @param token the caller's token; empty for none
+ * @param address the address that the client reports
+ * @param body its JSON fields
  */
 record NacosMessage(String kind, String token, String address, JsonNode body) {
     /** @param reserve receives the memory for the JSON tree before it is allocated, and throws to refuse it */
@@ -46,7 +46,7 @@ record NacosMessage(String kind, String token, String address, JsonNode body) {
                 .build();
     }
 
-    /** A field as text; empty when it is not there or null. */
+    /** Returns a field as text, or the empty string if it is absent or null. */
     String text(String field) {
         return text(body, field);
     }

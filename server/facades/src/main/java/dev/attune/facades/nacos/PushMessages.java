@@ -5,12 +5,12 @@ import dev.attune.http.Json;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What clients are pushed when a configuration has changed; created once for all clients that are notified of it. Safe for all threads. */
+/** Creates the push message for a changed configuration, once for all clients that are notified. Thread-safe. */
 final class PushMessages {
     private final AtomicLong ids = new AtomicLong();
     private volatile @Nullable PushMessage last;
 
-    /** @param id by which a client confirms it; no message of another configuration or revision has the same */
+    /** @param id the id by which a client confirms the push; never shared by two configurations or revisions */
     record PushMessage(ConfigKey key, long revision, String id, Payload message) {}
 
     PushMessage of(ConfigKey key, long revision) {
@@ -21,7 +21,7 @@ final class PushMessages {
         return made;
     }
 
-    /** The same change as a request of its own, for a client that has not confirmed it. */
+    /** Returns the same notification with a new id, for a client that has not confirmed it. */
     PushMessage again(PushMessage earlier) {
         return fresh(earlier.key, earlier.revision);
     }

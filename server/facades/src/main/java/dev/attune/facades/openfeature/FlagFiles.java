@@ -91,7 +91,7 @@ final class FlagFiles {
         return current.thenCompose(update -> {
             FlagSet flags = source.filter(cache.parse(update).flags());
             if (flags.isEmpty() && sources.size() > 1) return read(caller, sources.subList(1, sources.size()));
-            polling.asks(caller.principal(), instance).given(FILE, update);
+            polling.recordPoll(caller.principal(), instance).recordDelivery(FILE, update);
             return CompletableFuture.completedFuture(flags);
         });
     }
@@ -145,7 +145,7 @@ final class FlagFiles {
         FollowedFiles.Listener on(FlagSelector.Source source) {
             return new FollowedFiles.Listener() {
                 @Override
-                public void gets(ConfigUpdate update) {
+                public void onUpdate(ConfigUpdate update) {
                     try {
                         update(source, update);
                     } catch (AttuneException e) {
@@ -176,7 +176,7 @@ final class FlagFiles {
             }
             for (FlagSelector.Source source : sources) {
                 ListedInstance entry = listed.get(instance(caller, source));
-                if (entry != null) entry.given(FILE, latest.getOrDefault(source, update));
+                if (entry != null) entry.recordDelivery(FILE, latest.getOrDefault(source, update));
             }
             listener.changed(flags, update.revision());
         }

@@ -92,7 +92,7 @@ final class GrpcFlagStream implements GrpcMethod.Inbound {
     public void complete() {}
 
     @Override
-    public void quiet() {
+    public void onIdle() {
         if (keepAlive != null) stream.keepAlive(keepAlive);
     }
 

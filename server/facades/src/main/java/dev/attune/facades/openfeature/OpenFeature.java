@@ -31,7 +31,7 @@ public final class OpenFeature implements ForeignProtocol {
     private static final String ORIGINS = "origins";
     private static final int SYNC = -1;
     private static final int EVALUATION = -3;
-    private static final Duration SILENT_MAX = Duration.ofMinutes(10);
+    private static final Duration INSTANCE_EXPIRY = Duration.ofMinutes(10);
 
     @Override
     public String name() {
@@ -56,7 +56,7 @@ public final class OpenFeature implements ForeignProtocol {
                         Names.require(APPLICATION, settings.getOrDefault(APPLICATION, "")),
                         selectBucketing(settings.getOrDefault(Bucketing.SETTING, ""), services)),
                 new FollowedFiles(services),
-                new PollingInstances(services, SILENT_MAX),
+                new PollingInstances(services, INSTANCE_EXPIRY),
                 services.streams().memory());
         CorsPolicy cors = CorsPolicy.parse(ORIGINS, settings.getOrDefault(ORIGINS, ""));
 
@@ -67,13 +67,13 @@ public final class OpenFeature implements ForeignProtocol {
         EvaluationCalls calls = new EvaluationCalls(files);
         RouteTable evaluation = createTable(ConnectError::rewrite)
                 .cors(cors)
-                .guest(createEndpoint(services, calls.grpcMethods()))
-                .guest(new ConnectEventStreams(services.vertx(), services.streams(), files));
+                .addStreamingProtocol(createEndpoint(services, calls.grpcMethods()))
+                .addStreamingProtocol(new ConnectEventStreams(services.vertx(), services.streams(), files));
         new ConnectRoutes(calls, contexts).mount(evaluation);
         new NotServed(name()).mount(evaluation);
 
-        RouteTable sync =
-                createTable(ConnectError::rewrite).guest(createEndpoint(services, new SyncCalls(files).methods()));
+        RouteTable sync = createTable(ConnectError::rewrite)
+                .addStreamingProtocol(createEndpoint(services, new SyncCalls(files).methods()));
         return new TreeMap<>(Map.of(0, ofrep, SYNC, sync, EVALUATION, evaluation));
     }
 

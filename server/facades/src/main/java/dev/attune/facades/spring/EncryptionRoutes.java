@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Seals values that people then write into files behind {@code {cipher}}, and opens them. */
+/** Spring's routes that encrypt and decrypt the values which files mark with {@code {cipher}}. */
 final class EncryptionRoutes implements Routes {
     /** Matches the prefixes with which Spring selects an encryption key. */
     static final String SELECTORS = "(?:\\{(?:key|secret|name|profiles):[^{}]*+})*+";

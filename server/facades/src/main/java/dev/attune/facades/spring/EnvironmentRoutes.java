@@ -34,9 +34,12 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What an application gets with some profiles: as property sources, as one file, or the text of a single file. */
+/**
+ * Serves an application's configuration for a set of profiles: as property sources, as one merged file, or as a single
+ * file.
+ */
 final class EnvironmentRoutes implements Routes {
-    /** Where the name ends and the profiles begin is the last hyphen. */
+    /** The last hyphen separates the name from the profiles. */
     private static final Pattern MERGED = Pattern.compile("(.+)-([^-]+)\\.(properties|yml|yaml|json)");
 
     private static final Set<String> CURRENT = Set.of("", "main", "master");
@@ -113,10 +116,10 @@ final class EnvironmentRoutes implements Routes {
 
     /** Lists the client as an instance of an application whose files it got. */
     private void list(Request request, InstanceSpec instance, ConfigUpdate update) {
-        ListedInstance listed = instances.asks(request.principal(), instance);
+        ListedInstance listed = instances.recordPoll(request.principal(), instance);
         List<String> files = update.files().stream().map(FileContent::file).toList();
-        listed.asks(files);
-        files.forEach(each -> listed.given(each, update));
+        listed.addFiles(files);
+        files.forEach(each -> listed.recordDelivery(each, update));
     }
 
     /** Reads the parameter in the spellings that Spring accepts for a boolean. */
@@ -183,7 +186,10 @@ final class EnvironmentRoutes implements Routes {
         return Reply.bytes(200, "text/plain;charset=UTF-8", Bytes.utf8(text));
     }
 
-    /** A file named after a profile comes before that for all, and the application's before the shared one. */
+    /**
+     * Serves one file. A profile-specific file takes precedence over the general one, and the application's over the
+     * shared one.
+     */
     private CompletableFuture<Reply> text(Request request, String label, String path) {
         String profiles = request.path("profiles");
         boolean resolved = resolvesPlaceholders(request)

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** All that an application gets as one file: strong sources over weak ones. */
+/** Merges an application's property sources, by precedence, into one file. */
 final class MergedText {
     private static final String PLAIN = "[A-Za-z_][A-Za-z0-9_./-]*|-?(0|[1-9][0-9]*)(\\.[0-9]+)?";
     private static final String WORD_WITH_A_MEANING = "(?i)null|y|n|yes|no|on|off";
 
     private MergedText() {}
 
-    /** @param resolved whether placeholders are given the values that the sources have for them */
+    /** @param resolved whether to resolve placeholders from the sources */
     static Map<String, String> keys(List<PropertySources.Source> sources, boolean resolved) {
         MergedKeys merged = new MergedKeys();
         for (PropertySources.Source each : sources) merged.add(each.keys());
@@ -35,7 +35,7 @@ final class MergedText {
         return values;
     }
 
-    /** A line for each key, in the order of their names. */
+    /** Returns one line for each key, sorted by name. */
     static String properties(Map<String, String> keys) {
         ExpansionLimit.forResolvedValues(NodeLimits.parsing()).countText(PackedKeys.countCharacters(keys));
         StringBuilder text = new StringBuilder();
@@ -92,7 +92,7 @@ final class MergedText {
         write(text, node, indent + "  ");
     }
 
-    /** A text in quotes is written as in JSON, which YAML reads too. */
+    /** Quotes a string as JSON if necessary, which is also valid YAML. */
     private static String scalar(String value) {
         boolean plain = value.matches(PLAIN) && !value.matches(WORD_WITH_A_MEANING);
         return plain ? value : Json.write(value).toUtf8();

@@ -31,12 +31,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * An application's files as Spring Cloud Config orders them. For each profile, the last one first, the files named after it
- * count, those of the application before those of the shared one; then the files for all profiles in the same way. Callable
- * from any thread; never blocks.
+ * Orders an application's files as Spring Cloud Config does. Profile-specific files come first, starting with the last
+ * profile, and then the general ones. Within each group, the application's files take precedence over the shared
+ * application's. Thread-safe; does not block.
  */
 final class PropertySources {
-    /** The application whose files all others get too, and the name of files for every program. */
+    /** The name of the shared application, and the base name of files that apply to every application. */
     static final String SHARED = "application";
 
     private static final List<String> SUFFIXES = List.of(".properties", ".yml", ".yaml", ".json", ".toml", ".xml");
@@ -53,11 +53,11 @@ final class PropertySources {
         this.verbatimBooleans = verbatimBooleans;
     }
 
-    /** Keys under the name of where they come from. */
+    /** One property source: its name and its keys. */
     record Source(String name, Map<String, String> keys) {}
 
     /**
-     * What an application gets.
+     * The files that were read for an application.
      *
      * @param own all of its own files
      * @param shared all files of the shared application
@@ -65,8 +65,8 @@ final class PropertySources {
     record Found(long revision, String application, Set<String> profiles, ConfigUpdate own, ConfigUpdate shared) {}
 
     /**
-     * @param profiles the active ones, with commas between
-     * @param revision a past one; 0 for the present
+     * @param profiles the active profiles, separated by commas
+     * @param revision a past revision; 0 for the current state
      */
     CompletableFuture<Found> of(Principal caller, InstanceSpec instance, String profiles, long revision) {
         CompletableFuture<ConfigUpdate> own = files(caller, instance, revision);
@@ -124,7 +124,9 @@ final class PropertySources {
         return sources;
     }
 
-    /** Adds those documents of a file, and of what it imports, that count for these profiles; later ones win. */
+    /**
+     * Adds the documents of a file and of its imports that apply to these profiles. Later documents take precedence.
+     */
     private void documents(FileContent file, Set<String> active, boolean escaped, Consumer<Source> sources) {
         for (FileLayer layer : file.layers()) {
             Document document = Document.of(layer, NodeLimits.parsing());
@@ -141,14 +143,16 @@ final class PropertySources {
         }
     }
 
-    /** A value that was sealed by this server may be marked as Spring marks what its server is to decrypt. */
+    /**
+     * Fills in secrets and references. A value that Attune encrypted may have Spring's cipher prefix, which is removed.
+     */
     private static String filled(FileLayer layer, String value, boolean escaped) {
         Matcher mark = CIPHER.matcher(value);
         String unmarked = mark.lookingAt() ? value.substring(mark.end()) : value;
         return escaped ? layer.filled(unmarked) : ServedText.fill(layer, unmarked);
     }
 
-    /** The files of an application; none when the caller may not see it. */
+    /** Reads the files of an application; none if the caller may not see it. */
     private CompletableFuture<ConfigUpdate> files(Principal caller, InstanceSpec instance, long revision) {
         try {
             return revision == 0 ? followed.now(caller, instance, Set.of()) : followed.asOf(caller, instance, revision);

@@ -24,10 +24,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** What Spring Cloud Config's clients expect of its server. */
+/** The compatibility API for Spring Cloud Config clients. */
 public final class SpringConfig implements ForeignProtocol {
-    /** Clients ask when they start and when they are refreshed; nothing tells that one has ended. */
-    private static final Duration SILENT_MAX = Duration.ofMinutes(10);
+    /** Clients send requests only at startup and on refresh, and do not report when they stop. */
+    private static final Duration INSTANCE_EXPIRY = Duration.ofMinutes(10);
 
     private static final String BASIC = "Basic ";
     private static final String BOOLEANS = "booleans";
@@ -63,7 +63,7 @@ public final class SpringConfig implements ForeignProtocol {
         new EnvironmentRoutes(
                         environment,
                         new PropertySources(new FollowedFiles(services), verbatim),
-                        new PollingInstances(services, SILENT_MAX))
+                        new PollingInstances(services, INSTANCE_EXPIRY))
                 .mount(table);
         new EncryptionRoutes(environment, services.files()).mount(table);
         table.add(Route.postAsync("/monitor", Permission.PUBLIC, "monitor", request -> {
@@ -74,7 +74,7 @@ public final class SpringConfig implements ForeignProtocol {
         return new TreeMap<>(Map.of(0, table));
     }
 
-    /** The password of any user, or what Spring calls a config token. */
+    /** Returns the config token, the bearer token, or the Basic password of any user. */
     private static Optional<String> token(HttpServerRequest request) {
         String token = request.getHeader("X-Config-Token");
         if (token != null) return Optional.of(token);

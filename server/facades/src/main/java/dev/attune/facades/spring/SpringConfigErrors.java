@@ -6,7 +6,7 @@ import dev.attune.http.Reply;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** How a Spring server tells failures; encryption has a form of its own, whose fields are there too. */
+/** Formats errors as a Spring server does. */
 final class SpringConfigErrors {
     private static final int SERVER_ERROR = 500;
 

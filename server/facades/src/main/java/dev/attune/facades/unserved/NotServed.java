@@ -15,10 +15,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Refuses the calls of a protocol that Attune does not serve, and says once in the log who makes them. Callable from any
- * thread.
- */
+/** Refuses the calls of a protocol that Attune does not serve, and logs each call once per client. Thread-safe. */
 public final class NotServed implements Routes {
     /** Starts the message of each refusal. */
     public static final String MESSAGE = "Attune does not serve this call.";
@@ -41,7 +38,7 @@ public final class NotServed implements Routes {
         this.advice = advice;
     }
 
-    /** Takes every path that nothing else does. */
+    /** Mounts routes for every path that no other route matches. */
     @Override
     public void mount(RouteTable table) {
         for (String method : List.of("GET", "POST", "PUT", "DELETE"))
@@ -58,7 +55,7 @@ public final class NotServed implements Routes {
         return request.address() + " " + program;
     }
 
-    /** Why this call is refused; the first of a client is written to the log. */
+    /** Returns the error for a call, and logs it the first time that this client makes it. */
     public AttuneException refusal(String call, String client) {
         if (logged.size() < LOGGED_MAX && logged.add(shown(call) + " " + shown(client)))
             LOG.info("event=call-not-served facade={} call=\"{}\" client=\"{}\"", facade, shown(call), shown(client));

@@ -224,7 +224,7 @@ final class ConsulTest {
                 consul.send("GET", KV + "a?token=reader&index=" + index(KV + "a"), "");
         await().atMost(Duration.ofMinutes(1)).until(() -> consul.streams.count() == 1);
 
-        consul.streams.cutToken("reader", consul.keyspace.revision());
+        consul.streams.closeForToken("reader", consul.keyspace.revision());
 
         assertThat(parked.get(60, TimeUnit.SECONDS).statusCode()).isEqualTo(503);
     }

@@ -100,7 +100,7 @@ final class NacosHttpTest {
         var parked = nacos.send("POST", LISTENER, listens("limits.properties", ""), FORM);
         await().until(() -> nacos.streams.count() == 1);
 
-        nacos.streams.cutToken("admin", nacos.keyspace.revision() + 1);
+        nacos.streams.closeForToken("admin", nacos.keyspace.revision() + 1);
 
         assertThat(parked.get(20, TimeUnit.SECONDS).body()).contains("revoked");
     }

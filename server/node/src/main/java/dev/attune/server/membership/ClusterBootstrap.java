@@ -142,7 +142,8 @@ public final class ClusterBootstrap {
         String token = TokenService.generate(new SecureRandom());
         writeToken(token);
         long now = clock.millis();
-        return TokenService.record(token, TokenRecord.BOOTSTRAP, Role.ADMIN, now, now + FIRST_TOKEN_LIFETIME.toMillis());
+        return TokenService.record(
+                token, TokenRecord.BOOTSTRAP, Role.ADMIN, now, now + FIRST_TOKEN_LIFETIME.toMillis());
     }
 
     /** Stores the level of an upgraded cluster. Call it on a node that has caught up, before it rewrites its member record. */

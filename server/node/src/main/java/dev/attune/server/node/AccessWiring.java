@@ -120,7 +120,8 @@ final class AccessWiring {
         });
         core.threads()
                 .timer()
-                .scheduleWithFixedDelay(() -> streams.closeExpired(clock.millis()), 1, EXPIRY_SECONDS, TimeUnit.SECONDS);
+                .scheduleWithFixedDelay(
+                        () -> streams.closeExpired(clock.millis()), 1, EXPIRY_SECONDS, TimeUnit.SECONDS);
         return streams;
     }
 

@@ -52,7 +52,10 @@ final class CertificateReloader {
 
     /** Returns the earliest expiry time of the certificates in use, in epoch milliseconds; 0 if there are none. */
     long earliestExpiryMillis() {
-        return expiryTimes.values().stream().mapToLong(Instant::toEpochMilli).min().orElse(0);
+        return expiryTimes.values().stream()
+                .mapToLong(Instant::toEpochMilli)
+                .min()
+                .orElse(0);
     }
 
     /** Starts checking the files periodically. */

@@ -166,7 +166,8 @@ public final class Restore {
     /** Returns a network id that differs from the old cluster's, even with the same addresses. */
     private static String networkId(NodeOptions options, SnapshotHeader header) {
         if (options.peers().isEmpty()) return UUID.randomUUID().toString();
-        return named(DataDirectory.describeInitialCluster(options) + " from " + header.clusterId() + " at " + header.index());
+        return named(DataDirectory.describeInitialCluster(options) + " from " + header.clusterId() + " at "
+                + header.index());
     }
 
     private static String named(String text) {

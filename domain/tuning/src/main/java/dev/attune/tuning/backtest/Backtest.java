@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Decides every tick of a recorded time anew, as if the policy had been allowed to act. Open loop: what was measured does
- * not answer to what would have been changed, so it tells how often a policy would have fired and what would have stopped
- * it, not how well the value would have done.
+ * Evaluates a policy at every tick of a recorded period, as if it had been allowed to act. The run is open loop: the
+ * recorded metrics do not react to the simulated changes. It shows how often a policy would have fired and what would
+ * have stopped it, but not how well its values would have performed.
  */
 public final class Backtest {
-    /** Most ticks of one run. */
+    /** The maximum number of ticks in one run. */
     public static final int TICKS_MAX = 10_000;
 
     private static final int EXCERPT_LENGTH = 512;
@@ -35,14 +35,14 @@ public final class Backtest {
     private Backtest() {}
 
     /**
-     * What would have been.
+     * The result of a backtest.
      *
-     * @param ticks how many were decided
-     * @param changes how many changes would have been made
-     * @param told the first of them
-     * @param codes how often each guard refused, by code; and how often {@code NOTHING} was wanted
-     * @param low the least number the key would have had; not a number for words
-     * @param high the greatest
+     * @param ticks the number of evaluated ticks
+     * @param changes the number of changes that would have been made
+     * @param told the first of those changes
+     * @param codes the number of refusals by code; {@code NOTHING} counts the ticks that proposed no change
+     * @param low the lowest value that the key would have had; NaN for a non-numeric key
+     * @param high the highest such value
      */
     public record Report(
             int ticks, int changes, List<Change> told, SortedMap<String, Integer> codes, double low, double high) {
@@ -56,11 +56,11 @@ public final class Backtest {
     public record Change(long atMillis, Setting from, Setting to, String reason) {}
 
     /**
-     * Runs.
+     * Runs a backtest.
      *
-     * @param query the signals; asked at each tick
-     * @param facts given the value that the key would have, answers what expressions ask besides
-     * @param start the value at the begin
+     * @param query the metrics, which are queried at each tick
+     * @param facts returns the other inputs of expressions, given the value that the key would have
+     * @param start the initial value of the key
      */
     public static Report run(
             TuningPolicy policy,
@@ -117,7 +117,7 @@ public final class Backtest {
         return new Report((int) count, changes, told, codes, low, high);
     }
 
-    /** A recorded time. */
+    /** A recorded period. */
     public record Span(long fromMillis, long toMillis) {
         public Span {
             if (fromMillis < 0 || toMillis < fromMillis)

@@ -11,12 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is known of how a metric answers to a key: the values that the key had, on all instances or on some, and what
- * was measured meanwhile. Windows that reach into another value, or into the time in which a change settles, are left
- * out.
+ * Collects samples of how a metric responds to a key: the values that the key had, on all or some instances, and the
+ * metric during those periods. Windows that overlap another value or the settling time of a change are left out.
  */
 public final class ProfileSamples {
-    /** Windows at a value that are needed for it to count. */
+    /** The minimum number of windows for a value to be included. */
     public static final int WINDOWS_MIN = 3;
 
     private static final int WINDOWS_MAX = 120;
@@ -24,37 +23,35 @@ public final class ProfileSamples {
     private ProfileSamples() {}
 
     /**
-     * A value that the key had.
+     * A period in which the key had one value.
      *
-     * @param fromMillis since when
-     * @param toMillis until when
-     * @param instances that had it; empty for all
+     * @param instances the instances that had the value; empty for all
      */
     public record Held(double value, long fromMillis, long toMillis, List<String> instances) {
         public Held {
             instances = List.copyOf(instances);
         }
 
-        /** A value that all instances had. */
+        /** Creates a period in which all instances had the value. */
         public Held(double value, long fromMillis, long toMillis) {
             this(value, fromMillis, toMillis, List.of());
         }
     }
 
     /**
-     * What was measured at each value that was held for long enough.
+     * Returns a sample for each value that was active for long enough.
      *
-     * @param windowMillis how far apart the windows are taken
+     * @param windowMillis the interval between windows
      */
     public static List<Model.Sample> samples(
             Expression metric, SignalQuery query, Facts facts, List<Held> held, long windowMillis) {
         Map<Double, List<Double>> byValue = new TreeMap<>();
-        // A window ends up to two steps before it is asked for.
+        // A window ends up to two steps before its query time.
         long settle = Math.max(windowMillis, metric.longestWindowMillis())
                 + 2 * query.steps().millis();
         for (Held each : held) {
             List<Double> values = byValue.computeIfAbsent(each.value(), none -> new ArrayList<>());
-            // The newest first, as the buffer reaches back only so far.
+            // Newest first, because the store retains only recent data.
             for (long at = each.toMillis(); at - settle >= each.fromMillis(); at -= windowMillis) {
                 if (values.size() >= WINDOWS_MAX) break;
                 double value = value(metric, query.at(at), facts, each.instances());
@@ -71,7 +68,7 @@ public final class ProfileSamples {
         return samples;
     }
 
-    /** The mean of what the instances measure; not a number when one of them says nothing. */
+    /** Returns the mean of the instances' values; NaN if one of them has no data. */
     private static double value(Expression metric, SignalQuery query, Facts facts, List<String> instances) {
         if (instances.isEmpty()) return value(metric.evaluate(query, facts));
         double sum = 0;

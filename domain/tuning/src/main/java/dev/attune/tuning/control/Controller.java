@@ -1,8 +1,8 @@
 package dev.attune.tuning.control;
 
-/** How a policy finds the value that it wants. */
+/** The algorithm with which a policy computes its next value. */
 public sealed interface Controller permits GoalController, ThresholdController {
-    /** Dispatches on the kind; a new one does not compile until every reader knows it. */
+    /** Dispatches on the controller type, so that a new type does not compile until every caller handles it. */
     default <R> R match(Cases<R> cases) {
         if (this instanceof GoalController goal) return cases.goal(goal);
 

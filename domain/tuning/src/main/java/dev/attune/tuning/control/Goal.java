@@ -1,23 +1,24 @@
 package dev.attune.tuning.control;
 
 /**
- * What a metric should be.
+ * The target for a metric.
  *
- * @param value the goal, in the metric's unit
- * @param kind what it means to miss it
- * @param direction on which side of it the metric must stay
- * @param log whether the policy's gain is an elasticity, else a slope
- * @param deadBand deviations smaller than this share are left alone
- * @param share by how many keys the metric is moved at the same time; each takes its part (SmartConf's interaction)
+ * @param value the target, in the metric's unit
+ * @param kind how strictly the goal is enforced
+ * @param direction on which side of the target the metric must stay
+ * @param log whether the policy's gain is an elasticity rather than a slope
+ * @param deadBand the relative deviation below which nothing is changed
+ * @param share the number of keys that move the metric at the same time; each corrects its part of the deviation
+ *     (SmartConf's interaction factor)
  */
 public record Goal(double value, Kind kind, Direction direction, boolean log, double deadBand, int share) {
-    /** What it means to miss a goal. */
+    /** How strictly a goal is enforced. */
     public enum Kind {
-        /** A wish. */
+        /** A target that may be missed. */
         SOFT,
-        /** A bound: the loop aims below it and hurries back when near. */
+        /** A limit. The controller aims at its safe side, and reacts urgently when the metric comes close. */
         HARD,
-        /** A bound at which the last safe value is taken at once. */
+        /** A hard limit that also restores the last safe value immediately when it is crossed. */
         SUPERHARD
     }
 
@@ -38,7 +39,7 @@ public record Goal(double value, Kind kind, Direction direction, boolean log, do
             throw new IllegalArgumentException("direction: track (expected: below or above of a hard goal)");
     }
 
-    /** 10 % around a wish, 3 % around a bound. */
+    /** Returns the default dead band: 10% for a soft goal, 3% for a hard one. */
     public static double deadBand(Kind kind) {
         return kind == Kind.SOFT ? 0.1 : 0.03;
     }
@@ -47,7 +48,7 @@ public record Goal(double value, Kind kind, Direction direction, boolean log, do
         return kind != Kind.SOFT;
     }
 
-    /** Whether {@code metric} is on the wrong side of {@code bound}. */
+    /** Returns whether {@code metric} is on the wrong side of {@code bound}. */
     boolean beyond(double metric, double bound) {
         return direction == Direction.BELOW ? metric > bound : direction == Direction.ABOVE && metric < bound;
     }

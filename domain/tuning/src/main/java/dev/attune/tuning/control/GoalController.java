@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record GoalController(Goal goal, @Nullable Model prior, ValueRange range, Timing timing, KeyDirection direction)
         implements Controller {
-    /** What stored decisions call the proxy. */
+    /** The name of the proxy metric in stored decisions. */
     public static final String PROXY = "deputy";
 
     /**
@@ -50,7 +50,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
             LOST
         }
 
-        /** Returns whether the value is the declared one, or lies between values that were measured. */
+        /** Returns whether the value is the declared one, or is between values that were measured. */
         boolean restores() {
             return kind == Kind.RESTORE || kind == Kind.UNDO || kind == Kind.RETURN || kind == Kind.GIVE_UP;
         }

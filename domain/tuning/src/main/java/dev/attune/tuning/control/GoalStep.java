@@ -39,7 +39,7 @@ public record GoalStep(Proposal proposal, Bytes state, boolean restores, String 
     /** The evidence that says for how long the goal has been missed. Decisions of version 26f2b12 lack it. */
     public static final String MISSED_SECONDS = "missedSeconds";
 
-    /** The evidence that is 1 if the proposal takes back moves that did not help. */
+    /** The evidence that is 1 if the proposal undoes moves that did not help. */
     public static final String UNDOES = "undoes";
 
     /** The evidence that is 1 if no value of the key holds the goal. */

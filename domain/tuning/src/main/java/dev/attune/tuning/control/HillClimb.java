@@ -9,23 +9,24 @@ import java.util.function.Predicate;
 /**
  * Improves a reward by hill climbing, without a model. A candidate value runs on a trial group while all other
  * instances keep the incumbent value. The candidate wins only if it is better by more than the noise. Keys are tried in
- * turn.
+ * turn. Below, D is the relative gain, se its standard error, and h the step as a share of the range.
  *
  * <pre>
- *   candidate = incumbent + direction * h          h in shares of the range, 15 % at first
- *   won   D > se and D > minGain:  incumbent = candidate, h = min(1.3 h, 30 %), 2 h where D > 25 %
- *   lost                        :  direction turns, h = max(0.6 h, 3 %)
- *   hurt  a guard broke         :  direction turns, h = max(0.5 h, 3 %), and the host bars the value
- *   the incumbent's reward 15 % and 3 se off what is known of it: all h at least 15 % again
- *   all h at 3 % and four losses there in a row: converged, until the reward shifts by 10 % three times or a day is over
+ * candidate = incumbent + direction * h           h starts at 15%
+ * won   (D > se and D > minGain):  incumbent = candidate, h = min(1.3 h, 30%), or min(2 h, 30%) if D > 25%
+ * lost:                            reverse the direction, h = max(0.6 h, 3%)
+ * hurt  (a guard failed):          reverse the direction, h = max(0.5 h, 3%); the caller blocks the value
+ * incumbent's reward is more than 15% and 3 se from its estimate:  every h is at least 15% again
+ * every h is 3% and has lost four times in a row:  converged, until the reward is off by more than 10% three
+ *                                                  times in a row, or for a day
  * </pre>
  *
- * @param ranges of the keys, one to three
- * @param minGain the least relative gain worth a change
+ * @param ranges the ranges of the keys, one to three
+ * @param minGain the smallest relative gain that justifies a change
  * @param regretPerDay the share of a day's reward that trials may cost; trials pause when it is used up
  */
 public record HillClimb(List<ValueRange> ranges, double minGain, double regretPerDay) {
-    /** Gain worth a change: 1 %. */
+    /** The default of {@code minGain}: 1%. */
     public static final double MIN_GAIN = 0.01;
 
     private static final int KEYS_MAX = 3;
@@ -33,18 +34,18 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     private static final double STEP_MIN = 0.03;
     private static final double STEP_MAX = 0.3;
     private static final double GROWTH = 1.3;
-    /** Who gains so much is far from the optimum, and goes on with larger steps. */
+    /** A gain above this means that the optimum is far away, so the step grows faster. */
     private static final double FAR = 0.25;
 
     private static final double GROWTH_FAR = 2;
     private static final int LOSSES = 4;
     private static final double SHIFT = 0.1;
     private static final int SHIFTS = 3;
-    /** Such a change of the incumbent's own reward, and by so many errors, is not noise: the world is another. */
+    /** If the incumbent's reward changes by this share, and by this many standard errors, the system has changed. */
     private static final double LEAP = 0.15;
 
     private static final double LEAP_ERRORS = 3;
-    /** How much of a newly measured reward is learnt. */
+    /** The weight of a new measurement in the moving average of the reward. */
     private static final double LEARNT = 0.3;
 
     private static final long DAY_MILLIS = 24L * 3_600_000;
@@ -59,12 +60,12 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     }
 
     /**
-     * One key's search.
+     * The search state of one key.
      *
-     * @param place of the incumbent, 0..1
-     * @param step the size of the next trial
-     * @param direction of the next trial, 1 or -1
-     * @param losses in a row with the smallest step
+     * @param place the incumbent's position in the range, 0..1
+     * @param step the step size of the next trial
+     * @param direction the direction of the next trial, 1 or -1
+     * @param losses the number of consecutive losses with the smallest step
      */
     public record Axis(double place, double step, int direction, int losses) {
         boolean settled() {
@@ -73,14 +74,14 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     }
 
     /**
-     * What the climb remembers.
+     * The state of a search.
      *
-     * @param turn whose turn it is
-     * @param restedMillis when it converged; the greatest long while it climbs
-     * @param reward of the incumbent, as far as known; 0 before the first trial has ended
-     * @param shifts how many rewards in a row were shifted since
+     * @param turn the index of the key that is tried next
+     * @param restedMillis when the search converged; {@link Long#MAX_VALUE} if it has not
+     * @param reward the estimate of the incumbent's reward; 0 until the first trial has ended
+     * @param shifts how many consecutive rewards since convergence differed from that estimate
      * @param regret the share of a day's reward that trials have cost since {@code dayMillis}
-     * @param dayMillis when the current day of the budget began
+     * @param dayMillis when the current day of the regret budget began
      */
     public record State(
             List<Axis> axes, int turn, long restedMillis, double reward, int shifts, double regret, long dayMillis) {
@@ -126,7 +127,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         }
     }
 
-    /** A search from the values in force. */
+    /** Starts a search from the current values. */
     public State start(double[] current, long nowMillis) {
         List<Axis> axes = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++)
@@ -134,7 +135,9 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         return new State(axes, 0, Long.MAX_VALUE, 0, 0, 0, nowMillis);
     }
 
-    /** The same search where the values in force are still the incumbent's; a new one from where somebody moved them to. */
+    /**
+     * Returns the state unchanged if the current values are the incumbent's, or else a new search from those values.
+     */
     public State follow(State state, double[] current, long nowMillis) {
         double[] incumbent = incumbent(state);
         boolean same = incumbent.length == current.length && state.axes().size() == current.length;
@@ -144,33 +147,33 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         return new State(fresh.axes(), 0, Long.MAX_VALUE, 0, 0, state.regret(), state.dayMillis());
     }
 
-    /** The incumbent's values. */
+    /** Returns the incumbent's values. */
     public double[] incumbent(State state) {
         return values(state, -1, 0);
     }
 
-    /** The values to try next beside the incumbent; an empty array while there is nothing to try. */
+    /** Returns the values to try next; an empty array if the search has converged or the regret budget is used up. */
     public double[] candidate(State state, long nowMillis) {
         if (state.converged()) return new double[0];
         if (state.regret() >= regretPerDay && nowMillis - state.dayMillis() < DAY_MILLIS) return new double[0];
         return aimed(state);
     }
 
-    /** The values of the next trial, whether or not one may be made. */
+    /** Returns the values of the next trial, whether or not a trial is allowed. */
     public double[] aimed(State state) {
         return values(state, state.turn(), aim(state.turn(), state.axes().get(state.turn())));
     }
 
     /**
-     * The same search with a next trial that is allowed: smaller, in another direction, or of another key; at rest when
-     * nothing around is allowed.
+     * Adjusts the search until its next trial is allowed: with a smaller step, the other direction or another key. The
+     * search converges if no nearby value is allowed.
      *
-     * @param allowed whether the next trial of a search may be made
-     * @param reward of the incumbent now
+     * @param allowed tests whether the next trial of a state may run
+     * @param reward the incumbent's current reward
      */
     public State cautious(State state, Predicate<State> allowed, double reward, long nowMillis) {
         State now = state;
-        // Each look halves a step or counts a loss, so this ends.
+        // Terminates, because each iteration halves a step or counts a loss.
         while (!now.converged() && !allowed.test(now)) {
             Axis axis = now.axes().get(now.turn());
             now = axis.step() > STEP_MIN
@@ -187,7 +190,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         return now;
     }
 
-    /** Where the keys would be in the next trial, each 0..1; of the incumbent when {@code turn} is -1. */
+    /** Returns the keys' positions (0..1) in the next trial of key {@code turn}; the incumbent's if that is -1. */
     public List<Double> places(State state, int turn) {
         List<Double> places = new ArrayList<>();
         for (int i = 0; i < state.axes().size(); i++) {
@@ -204,7 +207,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
                 axes, turn, state.restedMillis(), state.reward(), state.shifts(), state.regret(), state.dayMillis());
     }
 
-    /** The next key's turn; at rest once all have settled. */
+    /** Advances to the next key that has not settled. The search converges when all have settled. */
     private static State turned(State state, Axis next, double reward, long nowMillis) {
         State now = moved(state, next, state.turn());
         boolean settled = now.axes().stream().allMatch(Axis::settled);
@@ -218,12 +221,12 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     }
 
     /**
-     * How a trial ended.
+     * The result of a trial.
      *
      * @param difference the candidate's relative gain over the incumbent
-     * @param standardError of it
-     * @param broken whether a guard broke
-     * @param weight the share of a day's reward that was at stake: of the instances, times of the day
+     * @param standardError the standard error of {@code difference}
+     * @param broken whether a guard failed
+     * @param weight the share of a day's reward that was at risk: the share of instances times the share of the day
      */
     public record Trial(double difference, double standardError, boolean broken, double weight) {
         boolean won(double minGain) {
@@ -232,9 +235,9 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     }
 
     /**
-     * After a trial of {@link #candidate}.
+     * Returns the state after a trial of {@link #candidate}.
      *
-     * @param reward of the incumbent meanwhile; not a number when nobody measured it
+     * @param reward the incumbent's reward during the trial; NaN if it was not measured
      */
     public State after(State state, Trial trial, double reward, long nowMillis) {
         Axis axis = state.axes().get(state.turn());
@@ -254,7 +257,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
                 state.axes(), state.turn(), state.restedMillis(), state.reward(), state.shifts(), regret, day);
         boolean leapt = leapt(state, trial, reward);
         double known = known(state, reward, leapt);
-        // Whoever won is the incumbent now.
+        // The winner is the new incumbent.
         if (won) known += trial.difference() * Math.abs(known);
         // A key that has settled waits for the others.
         return leapt
@@ -275,7 +278,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         return anew ? reward : state.reward() + LEARNT * (reward - state.reward());
     }
 
-    /** With steps that are as large as at the start, as what the small ones were for is gone. */
+    /** Raises every step to at least its initial size, because the optimum has probably moved. */
     private static State widened(State state) {
         List<Axis> axes = state.axes().stream().map(HillClimb::widened).toList();
         return new State(
@@ -286,7 +289,9 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         return new Axis(axis.place(), Math.max(axis.step(), STEP_START), axis.direction(), 0);
     }
 
-    /** While converged: a look at the incumbent's reward; climbs again when it has shifted or a day is over. */
+    /**
+     * Checks the reward of a converged search, and resumes the search if the reward has shifted or a day has passed.
+     */
     public State rested(State state, double reward, long nowMillis) {
         if (!state.converged()) return state;
         boolean shifted = Math.abs(reward - state.reward()) > SHIFT * Math.abs(state.reward());
@@ -306,7 +311,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         return new State(axes, 0, Long.MAX_VALUE, 0, 0, state.regret(), state.dayMillis());
     }
 
-    /** The direction of the trial: back from a bound. */
+    /** Returns the direction of the next trial, which is reversed at the end of the range. */
     private static int towards(Axis axis) {
         double place = axis.place() + axis.direction() * axis.step();
         return place > 1 + 1e-9 && axis.place() > 1 - STEP_MIN || place < -1e-9 && axis.place() < STEP_MIN
@@ -314,7 +319,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
                 : axis.direction();
     }
 
-    /** The place of the next trial: of a value that the key can have, and at least one step of the key away. */
+    /** Returns the position of the next trial. It is a valid value of the key, at least one key step away. */
     private double aim(int key, Axis axis) {
         ValueRange range = ranges.get(key);
         int towards = towards(axis);

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The place where a metric that is steep on one side and flat on the other crosses its goal. Latency over a pool size has this shape.
+ * The point where a metric that is steep on one side and flat on the other crosses its goal. Latency over a pool size
+ * has this shape.
  *
  * @param met the measured value of the key, next to {@code missed}, that meets the goal
  * @param missed the measured value that misses the goal

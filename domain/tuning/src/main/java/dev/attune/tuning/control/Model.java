@@ -11,7 +11,7 @@ import java.util.List;
  * @param gain signed: how much the metric moves per unit of the key; in log space its elasticity
  * @param error how many times the true gain may differ (the delta of SmartConf), at least 1
  * @param noise the metric's relative standard deviation while nothing changes
- * @param delayTicks ticks until a move shows in the metric
+ * @param delayTicks the number of ticks until a move shows in the metric
  */
 public record Model(double gain, double error, double noise, int delayTicks) {
     /** The error of a typed gain. */
@@ -28,16 +28,16 @@ public record Model(double gain, double error, double noise, int delayTicks) {
             throw new IllegalArgumentException("delayTicks: " + delayTicks + " (expected: 0..100)");
     }
 
-    /** How far below (or above) a hard goal the loop aims, as a share of the goal: three deviations, at least 3 %. */
+    /** Returns the safety margin of a hard goal, as a share of the goal: three standard deviations, at least 3%. */
     public double margin() {
         return Math.max(3 * noise, 0.03);
     }
 
     /**
-     * What was measured at one setting of the key.
+     * The measurements at one value of the key.
      *
-     * @param key the setting
-     * @param metric values of the metric, one per window
+     * @param key the value of the key
+     * @param metric the values of the metric, one per window
      */
     public record Sample(double key, double[] metric) {
         public Sample {
@@ -55,10 +55,10 @@ public record Model(double gain, double error, double noise, int delayTicks) {
     public record Profile(Model model, double r2, double spearman) {}
 
     /**
-     * Fits by least squares; the error is {@code 1 + mean(3 sigma / mean)} over the settings, as SmartConf has it.
+     * Fits a model by least squares. As in SmartConf, its error is {@code 1 + mean(3 sigma / mean)} over the settings.
      *
-     * @param log whether key and metric are taken by their logarithms
-     * @throws IllegalArgumentException with fewer than four settings, or when the metric does not follow the key
+     * @param log whether to fit the logarithms of the key and the metric
+     * @throws IllegalArgumentException with fewer than four settings, or if the metric does not correlate with the key
      */
     public static Profile fit(List<Sample> samples, boolean log, int delayTicks) {
         if (samples.size() < 4) throw new IllegalArgumentException("settings: " + samples.size() + " (expected: >= 4)");

@@ -4,7 +4,7 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 
 /**
- * What was measured at one value of a goal's key.
+ * The measurements at one value of a goal's key.
  *
  * @param usage the quantity that the key limits; NaN if unknown
  * @param throughput completed work per second and instance; NaN if unknown

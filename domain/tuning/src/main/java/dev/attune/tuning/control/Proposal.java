@@ -5,13 +5,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a controller wants, and why; nothing yet is done about it.
+ * A value that a controller proposes, before the safety checks.
  *
- * @param to the value wanted; that in force when nothing should change
- * @param change whether something should change
- * @param urgent whether a hard goal is in danger and this relieves it
- * @param reason in words, without what the numbers of {@code evidence} say
- * @param evidence the numbers that it rests on, by name
+ * @param to the proposed value; the current one if nothing should change
+ * @param change whether the value should change
+ * @param urgent whether the change relieves a goal in danger or undoes a move, which exempts it from some limits
+ * @param reason the explanation, without the numbers of {@code evidence}
+ * @param evidence the numbers on which the proposal is based, by name
  */
 public record Proposal(Setting to, boolean change, boolean urgent, String reason, SortedMap<String, Double> evidence) {
     public Proposal {
@@ -25,7 +25,7 @@ public record Proposal(Setting to, boolean change, boolean urgent, String reason
         return new Proposal(to, change, urgent, reason, more);
     }
 
-    /** Nothing should change. */
+    /** Returns a proposal to keep the current value. */
     public static Proposal none(Setting current, String reason, SortedMap<String, Double> evidence) {
         return new Proposal(current, false, false, reason, evidence);
     }

@@ -87,7 +87,7 @@ final class ReliefPlanner {
         return new Choice(Choice.Kind.RELIEVE, to, "the goal is missed");
     }
 
-    /** Stays short of a value that was no better. The peak of the throughput may lie halfway there. */
+    /** Stays short of a value that was no better. The peak of the throughput may be halfway there. */
     private double chooseValue() {
         if (isBeyond(home, current)) return home;
         if (Double.isNaN(relief.useless)) return move(chooseFactor());
@@ -112,7 +112,7 @@ final class ReliefPlanner {
         return Math.max(FACTOR_MIN, Math.min(FACTOR_MAX, StrictMath.exp(Math.abs(change))));
     }
 
-    /** The system may have got worse since the first of several steps, so the last one is also checked by itself. */
+    /** The system may have got worse since the first of several steps, so the last one is also checked separately. */
     private void checkStep(ValueResult start, OperatingPoint before) {
         boolean helped = model.isBetter(here, start)
                 || model.isBetter(here, new ValueResult(before, start.drift(), start.growing()));

@@ -6,20 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a climb has learnt about how near its guards are to their limits, so that it does not step over one that it
- * could have seen coming. The load of a place is that of the tightest guard there, 1 at its limit.
+ * Estimates how close a hill climbing trial would come to a guard's limit, so that foreseeable violations are not
+ * tried. The load at a position is that of the guard closest to its limit, and is 1 at the limit.
  *
  * <pre>
- *   expected(x) = min over measured p of  load(p) + steepness * |x - p|      allowed while expected + margin &lt;= 1
- *   steepness   = max(1, 1.5 * steepest rise between measured places at least 8 % apart), at most 10
+ * expected(x) = min over measured p of  load(p) + steepness * |x - p|      allowed while expected + margin &lt;= 1
+ * steepness   = max(1, 1.5 * steepest rise between measured positions at least 8% apart), at most 10
  * </pre>
  *
- * <p>A bound by steepness and no model: it says nothing of places that nobody has measured but how bad they could be.
+ * <p>This is a Lipschitz bound, not a model: for a position that was not measured, it gives only the worst case.
  *
- * @param points measured, the oldest first
+ * @param points the measurements, oldest first
  */
 public record SafetyBound(List<Measured> points) {
-    /** Nothing measured: everything is allowed, as nothing is known to be limited. */
+    /** The bound without measurements, which allows every position. */
     public static final SafetyBound NONE = new SafetyBound(List.of());
 
     private static final int POINTS_MAX = 24;
@@ -27,7 +27,7 @@ public record SafetyBound(List<Measured> points) {
     private static final double STEEPNESS_MAX = 10;
     private static final double STEEPNESS_DOUBT = 1.5;
     private static final double APART = 0.08;
-    /** Loads are measured with noise. */
+    /** Allows for noise in the measured loads. */
     private static final double MARGIN = 0.04;
 
     public SafetyBound {
@@ -35,10 +35,10 @@ public record SafetyBound(List<Measured> points) {
     }
 
     /**
-     * A place that was measured.
+     * The load that was measured at a position.
      *
-     * @param places of the keys, each 0..1
-     * @param load of the tightest guard
+     * @param places the position of each key in its range, 0..1
+     * @param load the load of the guard closest to its limit
      */
     public record Measured(List<Double> places, double load) {
         public Measured {
@@ -46,7 +46,7 @@ public record SafetyBound(List<Measured> points) {
         }
     }
 
-    /** After a measurement; one at the same place replaces the older one half. */
+    /** Returns this bound with a new measurement, which is averaged with an earlier one at the same position. */
     public SafetyBound measured(List<Double> places, double load) {
         if (Double.isNaN(load)) return this;
         List<Measured> kept = new ArrayList<>();
@@ -60,12 +60,12 @@ public record SafetyBound(List<Measured> points) {
         return new SafetyBound(kept);
     }
 
-    /** Whether a place may be tried. */
+    /** Returns whether a position may be tried. */
     public boolean allows(List<Double> places) {
         return points.isEmpty() || expected(places) + MARGIN <= 1;
     }
 
-    /** The worst load that the place could have, by what was measured. */
+    /** Returns the highest load that the measurements suggest for a position. */
     public double expected(List<Double> places) {
         double steepness = steepness();
         double expected = Double.POSITIVE_INFINITY;

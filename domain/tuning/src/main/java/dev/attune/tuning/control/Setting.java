@@ -4,18 +4,18 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 
 /**
- * A key's value: the text that a file holds, and the number that it stands for.
+ * The value of a key, as text and as a number.
  *
- * @param text as in the file
- * @param number not a number for words
+ * @param text the value as written in the file
+ * @param number NaN if the value is not numeric
  */
 public record Setting(String text, double number) {
-    /** A word, or a number written by a person. */
+    /** Returns a setting with this text, and with its numeric value if it has one. */
     public static Setting of(String text) {
         return new Setting(text, parse(text));
     }
 
-    /** A number; whole ones are written without a point. */
+    /** Returns a numeric setting. Whole numbers are written without a decimal point. */
     public static Setting of(double number) {
         if (!Double.isFinite(number)) throw new IllegalArgumentException("number: " + number + " (expected: finite)");
         boolean whole = number == StrictMath.rint(number) && Math.abs(number) < 1e15;
@@ -26,7 +26,7 @@ public record Setting(String text, double number) {
         return !Double.isNaN(number);
     }
 
-    /** Whether both mean the same. */
+    /** Returns whether the values are equal. Numbers are compared numerically. */
     public boolean sameAs(Setting other) {
         return isNumber() ? number == other.number : text.equals(other.text);
     }

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a key while a condition holds, by steps that grow with the breach, and returns it when all is well again.
- * Works for words and booleans as for numbers. What is missing holds every timer where it is.
+ * Changes a key while a condition holds, in steps that grow with the severity, and restores it after recovery. Supports
+ * strings and booleans as well as numbers. Missing data pauses all timers.
  *
- * @param steps by rising {@code at}; the last one that is reached applies
- * @param forMillis how long the condition must hold without a break
- * @param back how the key returns
+ * @param steps sorted by ascending {@code at}; the last one that is reached applies
+ * @param forMillis how long the condition must hold without interruption
+ * @param back how the value is restored
  * @param range the values that the key may take; null if it has no bounds, and then a relative step is not repeated
  * @param conditions the conditions as written, for explanations
  * @param follows whether a falling severity selects a lower step again
@@ -51,11 +51,11 @@ public record ThresholdController(
     public record Conditions(String when, String clear, String explain) {}
 
     /**
-     * What to do at a size of the breach.
+     * The change for one level of severity.
      *
-     * @param at the size from which it applies; negative infinity for any
-     * @param factor what the value is multiplied with; not a number when {@code set} says it
-     * @param set the value to take; its text is empty when {@code factor} says it
+     * @param at the severity from which the step applies; negative infinity for any
+     * @param factor the multiplier of the value; NaN if {@code set} applies
+     * @param set the new value; its text is empty if {@code factor} applies
      */
     public record Step(double at, double factor, Setting set) {
         boolean isRelative() {
@@ -64,16 +64,16 @@ public record ThresholdController(
     }
 
     /**
-     * How the key returns once all is clear.
+     * How the value is restored after recovery.
      *
-     * @param forMillis how long it must be clear
-     * @param to the value to return to; its text is empty for the one before
-     * @param factor by how much the value may move at once, 0.1 for 10 %; 0 for all the way
-     * @param everyMillis how long between two such moves
+     * @param forMillis how long the recovery condition must hold
+     * @param to the value to restore; its text is empty for the value from before the first step
+     * @param factor the largest relative move, such as 0.1 for 10%; 0 to restore the value in one move
+     * @param everyMillis the interval between two such moves
      */
     public record Return(long forMillis, Setting to, double factor, long everyMillis) {}
 
-    /** Where the machine stands. */
+    /** The phase of the state machine. */
     public enum Phase {
         OK,
         PENDING,
@@ -82,15 +82,15 @@ public record ThresholdController(
     }
 
     /**
-     * What the machine remembers.
+     * The state between ticks.
      *
      * @param sinceMillis when the phase began
-     * @param observedMillis how long of it something was known
+     * @param observedMillis for how much of the phase data was available
      * @param step the index of the step that applied last; -1 for none
      * @param before the value before the first step; its text is empty for none
      */
     public record State(Phase phase, long sinceMillis, long observedMillis, int step, Setting before) {
-        /** At rest. */
+        /** The initial state. */
         public static final State START = new State(Phase.OK, 0, 0, -1, Setting.of(""));
 
         /** Appends the canonical form. */
@@ -110,22 +110,21 @@ public record ThresholdController(
     }
 
     /**
-     * What was observed.
+     * The inputs of one tick.
      *
-     * @param known whether the condition could be evaluated
-     * @param breached whether it holds
-     * @param clear whether all is well
-     * @param size of the breach
-     * @param nowMillis when
-     * @param elapsedMillis since the tick before
+     * @param known whether the trigger condition could be evaluated
+     * @param breached whether the trigger condition holds
+     * @param clear whether the recovery condition holds
+     * @param size the severity
+     * @param elapsedMillis the time since the previous tick
      */
     public record Observation(
             boolean known, boolean breached, boolean clear, double size, long nowMillis, long elapsedMillis) {}
 
-    /** The machine's next state, and what it wants. */
+    /** The next state and the proposal of one tick. */
     public record Result(State state, Proposal proposal) {}
 
-    /** One tick. */
+    /** Runs one tick. */
     public Result step(State state, Setting current, Observation seen) {
         if (!seen.known()) return new Result(state, Proposal.none(current, "the condition is not known"));
         long observed = state.observedMillis() + (state.phase() == Phase.OK ? 0 : seen.elapsedMillis());
@@ -195,7 +194,7 @@ public record ThresholdController(
         if (home.text().isEmpty() || home.sameAs(current))
             return new Result(State.START, Proposal.none(current, "the value is restored"));
         Setting next = toward(current, home);
-        // The clock restarts so that the next part of the way waits its time; the last part ends the return.
+        // Sets the timer so that the next partial move waits for its interval. The last move resets the state.
         long credit = Math.max(0, back.forMillis() - back.everyMillis());
         State then = next.sameAs(home)
                 ? State.START

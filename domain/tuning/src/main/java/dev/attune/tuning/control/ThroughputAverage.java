@@ -4,9 +4,9 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 
 /**
- * The throughput at the current value of the key. With few requests, one window is too noisy to judge a move by: a dip looks like
- * a change of the system, and the return to normal like the success of the next step. Then several ticks are averaged. Not
- * thread-safe.
+ * The throughput at the current value of the key. With few requests, one window is too noisy to evaluate a move: a dip
+ * looks like a change of the system, and the return to normal like the success of the next step. Then several ticks are
+ * averaged. Not thread-safe.
  */
 final class ThroughputAverage {
     private static final double NOISY = 0.05;

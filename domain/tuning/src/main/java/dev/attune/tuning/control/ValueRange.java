@@ -1,16 +1,14 @@
 package dev.attune.tuning.control;
 
 /**
- * What a numeric key may be.
+ * The valid values of a numeric key.
  *
- * @param min the least value
- * @param max the greatest
  * @param step values are whole multiples of it
- * @param scale how distances count
- * @param relief the direction that is cheaper or safer, in which moves may be larger and sooner
+ * @param scale how distances between values are measured
+ * @param relief the cheaper or safer direction, in which moves may be larger and earlier
  */
 public record ValueRange(double min, double max, double step, Scale scale, Relief relief) {
-    /** How far two values are apart. */
+    /** How distances between values are measured. */
     public enum Scale {
         LINEAR,
         LOG
@@ -42,16 +40,18 @@ public record ValueRange(double min, double max, double step, Scale scale, Relie
             throw new IllegalArgumentException("min: " + min + " (expected: > 0 for a logarithmic scale)");
     }
 
-    /** Within the bounds. */
+    /** Returns the nearest value within the bounds. */
     public double clamp(double value) {
         return Math.max(min, Math.min(max, value));
     }
 
-    /** The multiple of the step next to {@code value} on the side of {@code sign}; the nearest when that is 0. */
+    /**
+     * Rounds to a multiple of the step: up if {@code sign} is positive, down if it is negative, else to the nearest.
+     */
     public double round(double value, int sign) {
         double steps = value / step;
         double nearest = StrictMath.rint(steps);
-        // What is a multiple but for the last bits stays.
+        // A floating-point error must not move a value to the next multiple.
         if (Math.abs(steps - nearest) < 1e-9) return nearest * step;
         return (sign > 0 ? StrictMath.ceil(steps) : sign < 0 ? StrictMath.floor(steps) : nearest) * step;
     }
@@ -62,13 +62,13 @@ public record ValueRange(double min, double max, double step, Scale scale, Relie
         return clamp(round(from + direction * Math.max(step, distance), 0));
     }
 
-    /** The value as a place in 0..1. */
+    /** Returns the position of a value in the range, 0..1. */
     public double normalised(double value) {
         if (scale == Scale.LINEAR) return (value - min) / (max - min);
         return StrictMath.log(value / min) / StrictMath.log(max / min);
     }
 
-    /** The value at a place in 0..1. */
+    /** Returns the value at a position in the range, 0..1. */
     public double at(double place) {
         double p = Math.max(0, Math.min(1, place));
         if (scale == Scale.LINEAR) return min + p * (max - min);

@@ -5,17 +5,17 @@ import dev.attune.tuning.control.ValueRange;
 import java.util.List;
 
 /**
- * What a policy says about a key that several policies act on.
+ * One policy's claim on a key that several policies tune.
  *
- * @param policy its name
- * @param acts whether it may change the key by itself or after an approval; others only show what they would do
- * @param priority the greatest owns the key; of equal ones the first by name
- * @param safest whether it leaves the key to the safest wish
- * @param wish what it wanted last; the value in force when it wants nothing; empty when it did not say yet
+ * @param policy the policy's name
+ * @param acts whether it may change the key, automatically or after approval, rather than only recommend
+ * @param priority the highest priority owns the key; on a tie, the first policy by name
+ * @param safest whether the policy uses {@code combine: safest}
+ * @param wish its latest proposal; the current value if it proposes no change; empty if it has not been evaluated yet
  */
 public record Claim(String policy, boolean acts, int priority, boolean safest, Setting wish) {
     /**
-     * Why this policy may not set the key to its own wish now; empty when it may.
+     * Returns the policy that prevents this one from applying its proposal; empty if there is none.
      *
      * @param others the claims of the other policies on the same key
      * @param relief the safe direction of the key
@@ -32,7 +32,7 @@ public record Claim(String policy, boolean acts, int priority, boolean safest, S
         return "";
     }
 
-    /** A policy that shares comes after one that does not; else the greater priority, else the name decides. */
+    /** A policy that combines by priority beats one that combines by safety. Then the priority and the name decide. */
     private boolean owns(Claim other) {
         if (safest != other.safest) return !safest;
         if (priority != other.priority) return priority > other.priority;

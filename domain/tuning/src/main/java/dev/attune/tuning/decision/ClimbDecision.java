@@ -11,14 +11,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One tick of a climb: what it knew, what follows, why. Immutable; its bytes are canonical and replay.
+ * The inputs and the result of one tick of a hill climbing policy. Immutable. Its encoding is canonical and can be
+ * replayed.
  *
  * @param policy the policy's name
- * @param version of its text
- * @param keys that it changes
- * @param to the values that the candidate has, or that everybody is to have; those in force when nothing is to be done
- * @param refusal the guard that refused; null when none did
- * @param reason in words
+ * @param version the version of the policy's text
+ * @param keys the keys that the policy changes
+ * @param to the values for the trial group or for all instances; the current values if nothing is to be done
+ * @param refusal the safety check that refused; null if none did
+ * @param reason the explanation for users
  */
 public record ClimbDecision(
         String policy,
@@ -33,32 +34,32 @@ public record ClimbDecision(
         ClimbMemory after) {
     private static final int FORMAT = 2;
 
-    /** What follows. Stored by its ordinal. */
+    /** The action that results from a tick. Stored by its ordinal. */
     public enum Step {
-        /** Nothing: the policy is off. */
+        /** No action: the policy is off. */
         OFF,
-        /** Nothing: a guard refuses. */
+        /** No action: a safety check refused. */
         REFUSED,
-        /** Nothing yet: the policy may only show what it would try. */
+        /** The trial is only recommended or recorded. */
         SHOWN,
-        /** Nothing yet: the policy asks whether it may try. */
+        /** The trial needs approval. */
         ASKED,
-        /** The candidate begins on its group. */
+        /** The candidate is released to the trial group. */
         TRY,
-        /** The candidate is watched on. */
+        /** The trial continues. */
         WATCH,
-        /** The candidate becomes everybody's. */
+        /** The candidate is released to all instances. */
         WON,
-        /** The candidate ends. */
+        /** The candidate is discarded. */
         LOST,
-        /** The candidate ends at once, as a guard broke. */
+        /** The trial is aborted because a guard failed. */
         HURT,
-        /** The candidate ends at once and unjudged, as something else forbids it or spoilt it. */
+        /** The trial is aborted without a result, because it is no longer allowed or its data is invalid. */
         WITHDRAWN,
-        /** Nothing: the climb has arrived, or has cost enough for a day. */
+        /** No action: the search has converged, or the day's regret budget is used up. */
         REST;
 
-        /** Whether a candidate that ran ends with it. */
+        /** Returns whether this step ends a running trial. */
         public boolean endsTrial() {
             return this == WON || this == LOST || this == HURT || this == WITHDRAWN;
         }
@@ -69,29 +70,29 @@ public record ClimbDecision(
         to = List.copyOf(to);
     }
 
-    /** The key whose turn it is. */
+    /** Returns the key that this decision is about. */
     public String key() {
         return keys.get(turn());
     }
 
-    /** The value that it has. */
+    /** Returns the current value of {@link #key}. */
     public Setting from() {
         return tick.current().get(turn());
     }
 
-    /** The value that the candidate has, or would have; the same as in force when nothing is tried. */
+    /** Returns the candidate value of {@link #key}; the current value if there is no candidate. */
     public Setting candidate() {
         return to.get(turn());
     }
 
     private int turn() {
-        // A trial moves one key, whose turn it was when it began; a look may have passed the turn on.
+        // A running trial keeps the key with which it began. Otherwise this tick may have advanced to another key.
         boolean ran = step.endsTrial() || step == Step.WATCH;
         int turn = (ran ? before : after).search().turn();
         return Math.min(turn, keys.size() - 1);
     }
 
-    /** The record. */
+    /** Returns the encoded record. */
     public Bytes toBytes() {
         Encoder out = new Encoder(512);
         out.byteValue(FORMAT).text(policy).text(version).varint(keys.size());
@@ -105,7 +106,7 @@ public record ClimbDecision(
         return out.toBytes();
     }
 
-    /** Whether the bytes are a decision of a climb, and not of another policy. */
+    /** Returns whether a record is a hill climbing decision. */
     public static boolean isOne(Bytes record) {
         return new Decoder(record).byteValue() == FORMAT;
     }
@@ -113,7 +114,7 @@ public record ClimbDecision(
     /**
      * Reads what {@link #toBytes} wrote.
      *
-     * @throws MalformedException when it did not
+     * @throws MalformedException if the record is malformed
      */
     public static ClimbDecision read(Bytes record) {
         Decoder in = new Decoder(record);
@@ -137,16 +138,16 @@ public record ClimbDecision(
     }
 
     /**
-     * Whether the record is, to the bit, what the policy decides from what it recorded.
+     * Returns whether deciding again from the recorded inputs produces exactly the same bytes.
      *
-     * @throws MalformedException when the bytes are no record
+     * @throws MalformedException if the record is malformed
      */
     public static boolean replays(Climber climber, Bytes record) {
         ClimbDecision recorded = read(record);
         return climber.decide(recorded.tick(), recorded.before()).toBytes().equals(record);
     }
 
-    /** In one sentence, also why nothing was done. */
+    /** Explains the decision in one sentence, even if nothing was done. */
     public String sentence() {
         String name = key() + " = ";
         StringBuilder text = new StringBuilder(Explanation.time(tick.nowMillis()))

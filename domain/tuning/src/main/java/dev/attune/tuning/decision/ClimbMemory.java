@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a climb remembers from tick to tick. Part of every record, so that a new leader knows of the trial that runs.
+ * The state of a hill climbing policy between ticks. It is part of every decision record, so that a new leader knows
+ * about a running trial.
  *
- * @param search where the climb stands
- * @param caution what it knows of its guards
- * @param guards of the keys
- * @param trialSinceMillis since when a candidate runs; the greatest long while none does
- * @param trials when the last candidates ran: not all instances had the same value then
- * @param tripped why the climb is no longer trusted; empty while it is
+ * @param caution the measured loads of the guards
+ * @param guards the state of the keys' safety checks
+ * @param trialSinceMillis when the running trial began; {@link Long#MAX_VALUE} if there is none
+ * @param trials the periods of recent trials, in which the instances had different values
+ * @param tripped why the policy is tripped and only recommends; empty if it is not
  */
 public record ClimbMemory(
         HillClimb.State search,
@@ -26,17 +26,17 @@ public record ClimbMemory(
         long trialSinceMillis,
         List<Span> trials,
         String tripped) {
-    /** So many trials are remembered; of what was before the oldest of so many, nothing is known. */
+    /** The number of retained trials. If the list is full, the time before its oldest entry is unknown. */
     public static final int TRIALS_MAX = 24;
 
     public ClimbMemory {
         trials = List.copyOf(trials);
     }
 
-    /** From a moment until another. */
+    /** The period of a trial. */
     public record Span(long fromMillis, long toMillis) {}
 
-    /** A climb that begins at the values in force. */
+    /** Returns the initial state for a search from the current values. */
     public static ClimbMemory start(HillClimb climb, double[] current, int changesPerHour, long nowMillis) {
         return new ClimbMemory(
                 climb.start(current, nowMillis),
@@ -47,17 +47,17 @@ public record ClimbMemory(
                 "");
     }
 
-    /** Whether a candidate runs. */
+    /** Returns whether a trial is running. */
     public boolean tries() {
         return trialSinceMillis != Long.MAX_VALUE;
     }
 
-    /** With a candidate that begins now. */
+    /** Returns the state with a trial that starts now. */
     public ClimbMemory trying(long nowMillis) {
         return new ClimbMemory(search, caution, guards.changed(nowMillis), nowMillis, trials, tripped);
     }
 
-    /** Once the candidate has ended. */
+    /** Returns the state after the running trial has ended. */
     ClimbMemory tried(HillClimb.State next, SafetyBound known, GuardState state, long nowMillis) {
         List<Span> spans = new ArrayList<>(trials);
         spans.add(new Span(trialSinceMillis, nowMillis));
@@ -69,38 +69,38 @@ public record ClimbMemory(
         return new ClimbMemory(next, known, guards, trialSinceMillis, trials, tripped);
     }
 
-    /** After what everybody had was taken back: it is blocked, and a second time within an hour trips the climb. */
+    /** Blocks a value that was rolled back from all instances. The second rollback within an hour trips the policy. */
     public ClimbMemory rolledBack(String key, Setting value, Setting from, long nowMillis) {
         GuardState after = guards.rolledBack(of(key, value), from, nowMillis);
         String why = after.tripped(nowMillis) ? "two changes were rolled back within an hour" : tripped;
         return new ClimbMemory(search, caution, after, trialSinceMillis, trials, why);
     }
 
-    /** After a person declined a value: it is blocked, and nothing is held against the climb. */
+    /** Blocks a value that a user rejected. This does not count towards tripping the policy. */
     public ClimbMemory withBlockedValue(String key, Setting value, Setting from, long nowMillis) {
         GuardState after = guards.withBlockedValue(of(key, value), from, nowMillis);
         return new ClimbMemory(search, caution, after, trialSinceMillis, trials, tripped);
     }
 
-    /** Returns the memory of a climb that only recommends from now on. An earlier reason stays. */
+    /** Returns the state of a policy that only recommends from now on. An earlier reason stays. */
     public ClimbMemory trip(String why) {
         return new ClimbMemory(search, caution, guards, trialSinceMillis, trials, tripped.isEmpty() ? why : tripped);
     }
 
-    /** After a person looked at a tripped climb and trusts it again. */
+    /** Returns the state after a user has resumed a tripped policy. */
     public ClimbMemory resumed() {
         GuardState forgiven = new GuardState(
                 guards.changedMillis(), guards.budget(), guards.wishes(), guards.quarantines(), List.of());
         return new ClimbMemory(search, caution, forgiven, trialSinceMillis, trials, "");
     }
 
-    /** Whether a key may not have a value now. */
+    /** Returns whether a value is currently blocked for a key. */
     boolean blocks(String key, Setting value, long nowMillis) {
         return guards.quarantines().stream()
                 .anyMatch(each -> each.value().text().startsWith(key + " = ") && each.blocks(value, nowMillis));
     }
 
-    /** A value as it is blocked: what is too much for one key need not be for another. */
+    /** Prefixes a value with its key, so that blocking it does not affect the other keys. */
     static Setting of(String key, Setting value) {
         return new Setting(key + " = " + value.text(), value.number());
     }

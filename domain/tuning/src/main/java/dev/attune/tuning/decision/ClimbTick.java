@@ -8,14 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Everything that a climb's decision may rest on besides the policy and its memory.
+ * All inputs of a hill climbing decision apart from the policy and its memory.
  *
- * @param mode what the policy may do
- * @param current the values in force, in the order of the keys
- * @param acknowledged the share of instances that have them, 0..1
- * @param facts what the guards need to know
- * @param trial what is known of the trial that runs, or would begin
- * @param measured what was measured
+ * @param current the current values, in the order of the keys
+ * @param acknowledged the share of instances that have those values, 0..1
+ * @param facts the inputs of the safety checks
+ * @param trial the running trial, or the one that would start
  */
 public record ClimbTick(
         long nowMillis,
@@ -25,7 +23,7 @@ public record ClimbTick(
         GuardFacts facts,
         Trial trial,
         Measured measured) {
-    /** When nothing of the kind has happened yet. */
+    /** The time of an event that has not happened yet. */
     public static final long NOT_YET = Long.MAX_VALUE;
 
     public ClimbTick {
@@ -34,15 +32,15 @@ public record ClimbTick(
     }
 
     /**
-     * A trial as it stands.
+     * The status of a trial.
      *
-     * @param appliedMillis when the last instance of the candidate's group had it; {@link #NOT_YET} before
-     * @param trying how many instances have the candidate, or would have it
-     * @param instances of how many
-     * @param spoilt why it says nothing any more; empty when it does
+     * @param appliedMillis when the last instance of the trial group applied the candidate; {@link #NOT_YET} until then
+     * @param trying the size of the trial group
+     * @param instances the total number of instances
+     * @param spoilt why the trial's data is invalid; empty if it is valid
      */
     public record Trial(long appliedMillis, int trying, int instances, String spoilt) {
-        /** Whom it is tried on, in words. */
+        /** Describes the trial group. */
         String group() {
             return trying + " of " + instances + (instances == 1 ? " instance" : " instances");
         }
@@ -57,16 +55,17 @@ public record ClimbTick(
     }
 
     /**
-     * What was measured; numbers that nobody could measure are not numbers.
+     * The measurements of one tick. An unknown number is NaN.
      *
-     * @param reward of the incumbent, of an instance on average
-     * @param difference of the candidate over the incumbent, as a share, since the trial began
-     * @param standardError of it
-     * @param windows of how many windows since the trial began both are
-     * @param load of the incumbent: how near its tightest guard is to its limit, 1 at the limit
-     * @param candidateLoad of the candidate
-     * @param missing why a trial can't begin, or be judged by less than a plain difference; empty when it can
-     * @param broken the guard that the candidate broke, in words; empty for none
+     * @param reward the incumbent's mean reward per instance
+     * @param difference the candidate's relative gain over the incumbent since the trial began
+     * @param standardError the standard error of {@code difference}
+     * @param windows the number of windows from which both were computed
+     * @param load how close the incumbent is to the limit of its tightest guard; 1 at the limit
+     * @param candidateLoad the same for the candidate
+     * @param missing why the data is not enough to start a trial, or to evaluate one without a clear difference; empty
+     *     if it is enough
+     * @param broken describes the guard that the candidate failed; empty for none
      */
     public record Measured(
             double reward,
@@ -77,12 +76,12 @@ public record ClimbTick(
             double candidateLoad,
             String missing,
             String broken) {
-        /** Nothing was measured. */
+        /** Returns measurements without data. */
         public static Measured nothing(String why) {
             return new Measured(Double.NaN, Double.NaN, Double.NaN, 0, Double.NaN, Double.NaN, why, "");
         }
 
-        /** The same of a candidate that broke a guard. */
+        /** Returns a copy that names a failed guard. */
         public Measured broken(String guard) {
             return new Measured(reward, difference, standardError, windows, load, candidateLoad, missing, guard);
         }
@@ -102,7 +101,7 @@ public record ClimbTick(
         }
     }
 
-    /** The same with other facts. */
+    /** Returns a copy with other inputs for the safety checks. */
     public ClimbTick knowing(GuardFacts changed) {
         return new ClimbTick(nowMillis, mode, current, acknowledged, changed, trial, measured);
     }

@@ -15,26 +15,26 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A climb as a function: from what is known and remembered to what becomes of the trial. Reads nothing else, so that
- * any decision can be taken again from its record.
+ * The decision function of a hill climbing policy. It reads only the tick and the memory, so every decision can be
+ * replayed from its record.
  *
- * @param policy its name
- * @param version its version, with the hash of its text
- * @param keys that it changes
- * @param climb how it searches
- * @param guards what holds whatever is tried
- * @param trialMillis how long a candidate runs before it is judged, unless the difference is plain sooner
+ * @param policy the policy's name
+ * @param version the policy's version, with the hash of its text
+ * @param keys the keys that the policy changes
+ * @param climb the search algorithm
+ * @param guards the safety checks
+ * @param trialMillis how long a candidate runs before it is evaluated, unless the difference is clear earlier
  */
 public record Climber(
         String policy, String version, List<String> keys, HillClimb climb, GuardChain guards, long trialMillis) {
-    /** A trial whose difference stays unknown for so many times its time is lost. */
+    /** A trial that has too little data after this multiple of its duration counts as lost. */
     private static final int PATIENCE = 3;
 
-    /** A difference that nobody needs all windows for: so large, and so many times its error. */
+    /** A difference ends a trial early if it exceeds this share and this many standard errors. */
     private static final double PLAIN_MIN = 0.1;
 
     private static final double PLAIN_ERRORS = 4;
-    /** A loss is ended after its first window; a gain that everybody is to have is seen twice. */
+    /** A clear loss needs one window. A clear gain needs two, because it is released to all instances. */
     private static final int PLAIN_GAIN_WINDOWS = 2;
 
     private static final String NEXT = "that is the next step of the climb";
@@ -47,7 +47,7 @@ public record Climber(
         if (trialMillis <= 0) throw new IllegalArgumentException("trialMillis: " + trialMillis + " (expected: > 0)");
     }
 
-    /** One tick. */
+    /** Runs one tick. */
     public ClimbDecision decide(ClimbTick tick, ClimbMemory memory) {
         if (memory.tries()) return tried(tick, memory);
         if (tick.mode() == Mode.OFF) return ended(tick, memory, Step.OFF, "the policy is off", memory);
@@ -91,7 +91,7 @@ public record Climber(
                 Locale.ROOT, "measured %+.1f %% (\u00b1 %.1f)", seen.difference() * 100, seen.standardError() * 100);
     }
 
-    /** Why a trial may not go on, whatever it measures; empty when it may. */
+    /** Returns why a trial must be aborted regardless of its measurements; empty if it may continue. */
     private static String forbidden(ClimbTick tick) {
         GuardFacts facts = tick.facts();
         if (!tick.trial().spoilt().isEmpty()) return tick.trial().spoilt();
@@ -170,7 +170,7 @@ public record Climber(
                 && !memory.blocks(keys.get(turn), candidate, tick.nowMillis());
     }
 
-    /** Guards of a change, and whether the policy may make it. */
+    /** Runs the safety checks of a new trial, then starts, proposes or recommends it according to the mode. */
     private ClimbDecision begun(ClimbTick tick, ClimbMemory memory, ClimbMemory looked) {
         long now = tick.nowMillis();
         GuardFacts facts = tick.facts();
@@ -180,7 +180,7 @@ public record Climber(
                 : guards.limits().cooldownMillis() - (now - state.changedMillis());
         if (wait > 0) return refused(tick, memory, looked, RefusalReason.COOLDOWN, wait / 1_000 + " s left");
         if (state.budget().at(now).isEmpty()) return refused(tick, memory, looked, RefusalReason.BUDGET, "of the keys");
-        // A trial costs the keys' budget; what everybody gets costs these.
+        // A trial is charged to the keys' budget, and a release to all instances to these two.
         if (facts.application().at(now).isEmpty())
             return refused(tick, memory, looked, RefusalReason.BUDGET, "of the application");
         if (facts.cluster().at(now).isEmpty())
@@ -216,7 +216,7 @@ public record Climber(
         return decision(tick, before, step, tick.current(), reason, after);
     }
 
-    /** Of the candidate that runs. */
+    /** Returns a decision about the running trial. */
     private ClimbDecision shown(ClimbTick tick, ClimbMemory before, Step step, String reason, ClimbMemory after) {
         return decision(tick, before, step, tried(before.search()), reason, after);
     }
@@ -231,7 +231,7 @@ public record Climber(
         return Double.isNaN(value) ? 0 : value;
     }
 
-    /** The values of the next candidate. */
+    /** Returns the values of the next candidate. */
     private List<Setting> tried(HillClimb.State search) {
         List<Setting> settings = new ArrayList<>();
         for (double each : climb.aimed(search)) settings.add(Setting.of(each));

@@ -21,16 +21,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A policy as a function: from what is known and remembered to a decision. Reads nothing else, so that any decision
- * can be taken again from its record.
+ * The decision function of a goal or threshold policy. It reads only the tick and the memory, so every decision can be
+ * replayed from its record.
  *
- * @param policy its name
- * @param version its version, with the hash of its text
- * @param key the key that it changes
- * @param controller how it finds the value
- * @param guards what may refuse it
- * @param tickMillis how often it is asked
- * @param onMissing what it does without signals
+ * @param policy the policy's name
+ * @param version the policy's version, with the hash of its text
+ * @param key the key that the policy changes
+ * @param controller computes the proposed value
+ * @param guards the safety checks
+ * @param tickMillis the evaluation interval
+ * @param onMissing the behavior while metrics are missing
  */
 public record Decider(
         String policy,
@@ -42,7 +42,7 @@ public record Decider(
         OnMissing onMissing) {
     private static final double ACKNOWLEDGED_MIN = 0.9;
 
-    /** One tick. */
+    /** Runs one tick. */
     public Decision decide(Tick tick, Memory memory) {
         if (tick.mode() == Mode.OFF) return ended(tick, memory, memory, none(tick, "the policy is off"), Outcome.OFF);
         Memory now = noted(tick, memory);
@@ -83,11 +83,11 @@ public record Decider(
     }
 
     /**
-     * What the policy remembers once a person has agreed to a change that it asked for, and the change is made now: the
-     * change is counted, and a threshold's machine has gone on.
+     * Returns the memory after an approved proposal is applied: the change is charged to the budget, and a threshold's
+     * state machine advances.
      *
-     * @param asked the record of the decision that asked
-     * @param memory what it remembers now
+     * @param asked the decision that made the proposal
+     * @param memory the policy's current memory
      */
     public Memory agreed(RecordedDecision asked, Memory memory, long nowMillis) {
         Tick then = asked.tick();
@@ -169,7 +169,7 @@ public record Decider(
         return submitted(tick, before, now, result.state(), result.proposal(), kind, passed);
     }
 
-    /** Asks the guards; {@code reached} is the machine's state only if they agree, else it tries again. */
+    /** Runs the safety checks. The state machine advances to {@code reached} only if they pass; else it retries. */
     private Decision submitted(
             Tick tick,
             Memory before,
@@ -186,7 +186,7 @@ public record Decider(
         Mode mode = now.tripped().isEmpty() || tick.mode().compareTo(Mode.RECOMMEND) < 0 ? tick.mode() : Mode.RECOMMEND;
         Outcome outcome = Outcome.of(mode);
         boolean applied = outcome == Outcome.APPLY;
-        // What is only shown costs nothing, and the next tick judges anew.
+        // A change that is not applied costs no budget, and the next tick evaluates it again.
         GuardState state = applied ? checked.state() : now.guards();
         boolean cutShort = kind == ChangeKind.RESTORE && !checked.to().sameAs(proposal.to());
         Memory after =
@@ -223,7 +223,7 @@ public record Decider(
         return new Decision(this, tick, before, proposal, nothing, outcome, after);
     }
 
-    /** The machine where it stands, its timer going on. */
+    /** Keeps the state machine in its phase, and advances its timer. */
     private static ThresholdController.State retry(ThresholdController.State state, Tick tick) {
         if (state.phase() == ThresholdController.Phase.OK) return state;
         return new ThresholdController.State(

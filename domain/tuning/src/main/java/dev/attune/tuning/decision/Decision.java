@@ -6,17 +6,16 @@ import dev.attune.tuning.control.Proposal;
 import dev.attune.tuning.guard.GuardOutcome;
 
 /**
- * One tick of a policy: what it knew, what it wanted, what the guards said, what follows. Immutable; its bytes are
- * canonical, so equal decisions have equal bytes. They contain the reasons: when such a text changes, the decisions that
- * are stored with the former one do not replay.
+ * The inputs and the result of one tick of a policy. Immutable. Its encoding is canonical, so equal decisions have
+ * equal bytes. The encoding includes the reasons: if such a text changes, decisions that were stored with the old text
+ * no longer replay.
  *
  * @param decider the policy, its version and its key
- * @param tick what it knew
- * @param before what it remembered
- * @param proposal what it wanted
- * @param guards what the guards said
- * @param outcome how it ended
- * @param after what it remembers now
+ * @param tick the inputs
+ * @param before the memory before the tick
+ * @param proposal the controller's proposal
+ * @param guards the result of the safety checks
+ * @param after the memory after the tick
  */
 public record Decision(
         Decider decider,
@@ -62,7 +61,7 @@ public record Decision(
         return FORMAT;
     }
 
-    /** Whether a value is to be written now. */
+    /** Returns whether a value must be written now. */
     public boolean applies() {
         return outcome == Outcome.APPLY;
     }

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A decision in one sentence, from its record alone; also why nothing was done. */
+/** Explains a decision in one sentence from its record alone, even if nothing was done. */
 public final class Explanation {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -32,12 +32,11 @@ public final class Explanation {
 
     private Explanation() {}
 
-    /** A moment as sentences begin with it. */
+    /** Formats the timestamp that starts an explanation. */
     static String time(long atMillis) {
         return TIME.format(Instant.ofEpochMilli(atMillis));
     }
 
-    /** The sentence. */
     public static String sentence(Decision decision) {
         Tick tick = decision.tick();
         String who = decision.decider().policy() + " " + decision.decider().version();

@@ -9,18 +9,19 @@ import dev.attune.tuning.guard.GuardState;
 import java.util.List;
 
 /**
- * What a policy remembers from tick to tick. Part of every record, so that a new leader goes on where the last one stood.
+ * The state of a policy between ticks. It is part of every decision record, so that a new leader continues where the
+ * previous one stopped.
  *
- * @param guards of the key
- * @param threshold of a threshold policy
- * @param missingSinceMillis since when signals are missing; the greatest long while they are not
- * @param tripped why the policy is no longer trusted; empty while it is
+ * @param guards the state of the key's safety checks
+ * @param threshold the state of a threshold policy
+ * @param missingSinceMillis since when metrics are missing; {@link Long#MAX_VALUE} if they are not
+ * @param tripped why the policy is tripped and only recommends; empty if it is not
  * @param goal the encoded state of a goal policy; empty at the start
  */
 public record Memory(
         GuardState guards, ThresholdController.State threshold, long missingSinceMillis, String tripped, Bytes goal) {
 
-    /** A policy that has just begun. */
+    /** Returns the initial state. */
     public static Memory start(int changesPerHour, long nowMillis) {
         return new Memory(
                 GuardState.start(changesPerHour, nowMillis),
@@ -30,14 +31,14 @@ public record Memory(
                 Bytes.EMPTY);
     }
 
-    /** After the last change was taken back: its value is blocked, and a second time within an hour trips the policy. */
+    /** Blocks a value that was rolled back. The second rollback within an hour trips the policy. */
     public Memory rolledBack(Setting value, Setting from, long nowMillis) {
         GuardState after = guards.rolledBack(value, from, nowMillis);
         String why = after.tripped(nowMillis) ? "two changes were rolled back within an hour" : tripped;
         return new Memory(after, threshold, missingSinceMillis, why, goal);
     }
 
-    /** After a person looked at a tripped policy and trusts it again. */
+    /** Returns the state after a user has resumed a tripped policy. */
     public Memory resumed() {
         GuardState forgiven = new GuardState(
                 guards.changedMillis(), guards.budget(), guards.wishes(), guards.quarantines(), List.of());

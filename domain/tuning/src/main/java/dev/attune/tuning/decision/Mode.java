@@ -1,15 +1,15 @@
 package dev.attune.tuning.decision;
 
-/** What a policy may do by itself, the least first. */
+/** How much a policy may do automatically, in ascending order. */
 public enum Mode {
     /** Not evaluated. */
     OFF,
-    /** Decides and records, and nobody is told. */
+    /** Records decisions without recommending them. */
     SHADOW,
-    /** Shows what it would do. */
+    /** Recommends changes. */
     RECOMMEND,
-    /** Does it once a person agrees. */
+    /** Applies changes after a user approves them. */
     APPROVE,
-    /** Does it. */
+    /** Applies changes automatically. */
     AUTO
 }

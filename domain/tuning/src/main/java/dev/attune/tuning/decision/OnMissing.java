@@ -3,24 +3,23 @@ package dev.attune.tuning.decision;
 import dev.attune.tuning.control.Setting;
 
 /**
- * What to do while the signals of a policy are missing.
+ * The behavior of a policy while its metrics are missing.
  *
- * @param action what
  * @param fallback the value to fall back to; its text is empty unless the action is {@link Action#FALLBACK}
- * @param afterMillis how long they must be missing before anything is done
+ * @param afterMillis how long metrics must be missing before the action is taken
  */
 public record OnMissing(Action action, Setting fallback, long afterMillis) {
-    /** What to do. */
+    /** The action on missing metrics. */
     public enum Action {
-        /** Leave everything as it is. */
+        /** Keep the current value. */
         HOLD,
-        /** Take a fixed value. */
+        /** Apply a fixed value. */
         FALLBACK,
-        /** Take the last value known to be good. */
+        /** Apply the last value known to be good. */
         LAST_GOOD
     }
 
-    /** Leave everything as it is. */
+    /** Keeps the current value. */
     public static final OnMissing HOLD = new OnMissing(Action.HOLD, Setting.of(""), 0);
 
     public OnMissing {

@@ -4,15 +4,15 @@ package dev.attune.tuning.decision;
 public enum Outcome {
     /** The change is to be made now. */
     APPLY,
-    /** The change waits for a person. */
+    /** The change waits for approval. */
     AWAIT_APPROVAL,
-    /** The change is shown. */
+    /** The change is only recommended. */
     RECOMMENDED,
     /** The change is recorded only. */
     SHADOWED,
-    /** Nothing was wanted. */
+    /** No change was proposed. */
     NOTHING,
-    /** Something was wanted or could not be judged, and a guard refused it. */
+    /** A safety check refused the proposal, or prevented the evaluation. */
     REFUSED,
     /** The policy is off. */
     OFF;

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision as it lies in its record, for those who read it without the policy that took it.
+ * A decoded decision record, for readers that do not have the policy that made it.
  *
- * @param policy its name
- * @param version of its text
- * @param key that it was about
+ * @param policy the policy's name
+ * @param version the version of the policy's text
+ * @param key the key that the decision is about
  */
 public record RecordedDecision(
         String policy,
@@ -32,7 +32,7 @@ public record RecordedDecision(
     /**
      * Reads what {@link Decision#toBytes} wrote.
      *
-     * @throws MalformedException when it did not
+     * @throws MalformedException if the record is malformed
      */
     public static RecordedDecision read(Bytes record) {
         Decoder in = new Decoder(record);

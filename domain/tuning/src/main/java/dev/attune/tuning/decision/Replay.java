@@ -6,15 +6,15 @@ import dev.attune.tuning.control.GoalStep;
 import dev.attune.tuning.control.ThresholdController;
 import java.util.Optional;
 
-/** Decides again from a record. A decision is a function of what it recorded, so the result is the same to the bit. */
+/** Repeats a decision from its record. A decision depends only on its recorded inputs, so the result is identical. */
 public final class Replay {
     private Replay() {}
 
     /**
-     * The decision that the policy takes from the recorded inputs.
+     * Returns the decision that the policy makes from the recorded inputs.
      *
-     * @throws MalformedException when the bytes are no record
-     * @throws IllegalArgumentException when the record is of another policy, version or key
+     * @throws MalformedException if the record is malformed
+     * @throws IllegalArgumentException if the record belongs to another policy, version or key
      */
     public static Decision of(Decider decider, Bytes record) {
         RecordedDecision recorded = RecordedDecision.read(record);
@@ -27,7 +27,7 @@ public final class Replay {
         return decider.decide(recorded.tick(), recorded.before());
     }
 
-    /** Whether the record is what the policy decides from its inputs. */
+    /** Returns whether the policy makes the recorded decision from the recorded inputs. */
     public static boolean holds(Decider decider, Bytes record) {
         return RecordedDecision.read(of(decider, record).toBytes()).equals(RecordedDecision.read(record));
     }

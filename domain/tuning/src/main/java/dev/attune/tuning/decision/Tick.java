@@ -14,16 +14,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Everything that a decision may rest on besides the policy and its memory.
+ * All inputs of a decision apart from the policy and its memory.
  *
- * @param nowMillis when, in milliseconds of the epoch
- * @param elapsedMillis since the tick before
- * @param mode what the policy may do
- * @param current the value in force
- * @param lastGood the last value known to be good; its text is empty when there is none
- * @param acknowledged the share of instances that have the value in force, 0..1
- * @param signals the policy's expressions by their names: {@code metric}, {@link GoalController#PROXY}; {@code when}, {@code clear}, {@code size}
- * @param facts what the guards need to know
+ * @param nowMillis the time of the tick, in epoch milliseconds
+ * @param elapsedMillis the time since the previous tick
+ * @param current the current value of the key
+ * @param lastGood the last value known to be good; its text is empty if there is none
+ * @param acknowledged the share of instances that have the current value, 0..1
+ * @param signals the results of the policy's expressions by name: {@code metric}, {@link GoalController#PROXY};
+ *     {@code when}, {@code clear}, {@code size}
+ * @param facts the inputs of the safety checks
  */
 public record Tick(
         long nowMillis,
@@ -34,10 +34,10 @@ public record Tick(
         double acknowledged,
         SortedMap<String, Evaluation> signals,
         GuardFacts facts) {
-    /** The signal that tells what the metric was {@link #BEFORE_TICKS} ticks ago; nothing rests on it alone. */
+    /** The signal with the metric of {@link #BEFORE_TICKS} ticks ago; absent if unknown. */
     public static final String BEFORE = "metricBefore";
 
-    /** How far back that is. */
+    /** The age of {@link #BEFORE}, in ticks. */
     public static final int BEFORE_TICKS = 2;
 
     /** The signal with a goal's completed work per second and instance; absent if unknown. */
@@ -58,7 +58,7 @@ public record Tick(
         signals = Collections.unmodifiableSortedMap(new TreeMap<>(signals));
     }
 
-    /** The first expression without a value, and why; empty when all have one. */
+    /** Returns the name of the first expression without a value, and the reason; empty if all have one. */
     String missing() {
         for (Map.Entry<String, Evaluation> each : signals.entrySet())
             if (each.getValue().isMissing())

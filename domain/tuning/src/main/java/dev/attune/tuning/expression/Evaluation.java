@@ -4,11 +4,11 @@ import dev.attune.tuning.signal.Reading;
 import java.util.List;
 
 /**
- * What an expression gave.
+ * The result of an expression.
  *
- * @param value the number; of a condition 1 when it holds, else 0; not a number when missing
- * @param missing why there is no value; empty when there is one
- * @param inputs what was read from signals, in the order of reading
+ * @param value the number; for a condition, 1 if it holds and else 0; NaN if missing
+ * @param missing why there is no value; empty if there is one
+ * @param inputs the metric queries that were run, in order
  */
 public record Evaluation(double value, String missing, List<Input> inputs) {
     public Evaluation {
@@ -16,9 +16,9 @@ public record Evaluation(double value, String missing, List<Input> inputs) {
     }
 
     /**
-     * One thing that was read.
+     * One metric query and its result.
      *
-     * @param question as in the expression, {@code rate(http_total{},60s)}
+     * @param question the function call, such as {@code rate(http_total{},60s)}
      */
     public record Input(String question, Reading reading) {}
 
@@ -26,7 +26,7 @@ public record Evaluation(double value, String missing, List<Input> inputs) {
         return !missing.isEmpty();
     }
 
-    /** Whether a condition holds; what is missing does not. */
+    /** Returns whether the condition is true. A missing result counts as false. */
     public boolean holds() {
         return !isMissing() && value != 0;
     }

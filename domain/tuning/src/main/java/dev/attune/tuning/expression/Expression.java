@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A checked expression. What is missing spreads: a number that rests on a missing signal is missing, and so is a condition
- * unless the rest of it decides alone ({@code missing || true} holds). Safe to share between threads.
+ * A compiled expression. Missing data propagates: a number that depends on a missing metric is missing, and so is a
+ * condition, unless its other operands decide it ({@code missing || true} is true). Thread-safe.
  */
 public final class Expression {
     private static final Pattern LOG_LEVEL = Pattern.compile("\\blogs\\s*\\(\\s*([\"'])(.*?)\\1");
@@ -48,22 +48,22 @@ public final class Expression {
                 .toList();
     }
 
-    /** As it was written. */
+    /** Returns the source text. */
     public String text() {
         return text;
     }
 
-    /** The series that it reads, for the store to keep. */
+    /** Returns the selectors of the series that the expression reads, which the store must retain. */
     public List<Selector> selectors() {
         return selectors;
     }
 
-    /** The longest window that it names, in milliseconds; 0 for the present alone. */
+    /** Returns the longest duration in the expression; 0 if there is none. */
     public long longestWindowMillis() {
         return longestWindowMillis;
     }
 
-    /** Evaluates at the moment of the query. */
+    /** Evaluates the expression at the time of the query. */
     public Evaluation evaluate(SignalQuery query, Facts facts) {
         query.checkLimit();
         List<Evaluation.Input> inputs = new ArrayList<>();

@@ -3,7 +3,7 @@ package dev.attune.tuning.expression;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 
-/** A text is no valid expression; says where. */
+/** Reports an invalid expression, with the position of the error. */
 public final class ExpressionException extends AttuneException {
     private final int line;
     private final int column;

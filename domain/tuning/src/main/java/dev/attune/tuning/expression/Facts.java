@@ -1,11 +1,11 @@
 package dev.attune.tuning.expression;
 
-/** What an expression may ask besides signals. Called while an expression is evaluated, in its thread. */
+/** The inputs of an expression other than metrics. Called during an evaluation, on its thread. */
 public interface Facts {
-    /** Nothing is known of any key, and nothing has changed. */
+    /** Facts without any key or change. */
     Facts NONE = changedAt(Long.MIN_VALUE);
 
-    /** Nothing is known of any key; only that a change was made, in milliseconds of the epoch. */
+    /** Returns facts that contain only the time of a change, in epoch milliseconds. */
     static Facts changedAt(long millis) {
         return new Facts() {
             @Override
@@ -25,13 +25,15 @@ public interface Facts {
         };
     }
 
-    /** The number in force for a key; not a number when it has none. */
+    /** Returns the current value of a key; NaN if it has no numeric value. */
     double current(String key);
 
-    /** For how many seconds the key's value has been in force; not a number when that is unknown. */
+    /** Returns for how many seconds the key has had its value; NaN if unknown. */
     double appliedForSeconds(String key);
 
-    /** When the change under comparison was made, in milliseconds of the epoch; the least long without one. */
+    /**
+     * Returns the time of the change being evaluated, in epoch milliseconds; {@link Long#MIN_VALUE} if there is none.
+     */
     long changedAtMillis();
 
     /** Returns these facts with another number for one key. */

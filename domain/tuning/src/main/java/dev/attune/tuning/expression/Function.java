@@ -49,7 +49,7 @@ enum Function {
     APPLIED_FOR("appliedFor", "T", (c, a) -> known(c.facts.appliedForSeconds((String) a.get(0)))),
     LEAST("least", "NN", (c, a) -> known(Math.min(num(a, 0), num(a, 1)))),
     GREATEST("greatest", "NN", (c, a) -> known(Math.max(num(a, 0), num(a, 1)))),
-    /** Goodput less a penalty for the share by which a latency is over its objective. */
+    /** Goodput minus a penalty for the share by which a latency exceeds its objective. */
     SLO_SCORE("slo_score", "NNNN", (c, a) -> known(num(a, 0) - num(a, 3) * Math.max(0, num(a, 1) / num(a, 2) - 1)));
 
     private static final long WINDOW_MILLIS_MAX = 14L * 24 * 3_600_000;
@@ -58,7 +58,7 @@ enum Function {
 
     final String celName;
     final String arguments;
-    // Bodies hold nothing that changes.
+    // The bodies are stateless.
     @SuppressWarnings("ImmutableEnumChecker")
     private final Body body;
 
@@ -72,7 +72,7 @@ enum Function {
         Reading read(Context context, List<Object> arguments);
     }
 
-    /** What functions are asked about. */
+    /** The data that functions read. */
     static final class Context {
         final SignalQuery query;
         final Facts facts;
@@ -93,7 +93,7 @@ enum Function {
         return body.read(context, given);
     }
 
-    /** Whether the answer comes from signals and belongs into a record of what was read. */
+    /** Returns whether a call is recorded as an input of the evaluation. */
     boolean readsSignals() {
         return arguments.indexOf('S') >= 0
                 || arguments.indexOf('W') >= 0
@@ -119,7 +119,7 @@ enum Function {
                 .collect(Collectors.joining(", ", celName + "(", ")"));
     }
 
-    /** The call as a person would write it. */
+    /** Formats a call in the syntax of expressions. */
     String question(List<Object> given) {
         StringBuilder text = new StringBuilder(celName).append('(');
         for (int i = 0; i < given.size(); i++) {

@@ -24,9 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compiles expressions: CEL without loops, with functions over signals, where every number is a double, a selector stands
- * for itself ({@code rate(http_total{code="500"}, 1m) > 5}) and a duration is a number of seconds. Type-checked; an error
- * names its place. Thread-safe.
+ * Compiles expressions. The language is CEL without loops, plus functions over metrics. Every number is a double,
+ * selectors are written without quotes ({@code rate(http_total{code="500"}, 1m) > 5}), and a duration is a number of
+ * seconds. Expressions are type-checked, and errors include their position. Thread-safe.
  */
 public final class Language {
     private static final CelType SELECTOR = OpaqueType.create("selector");
@@ -58,16 +58,16 @@ public final class Language {
         static final Language LANGUAGE = new Language();
     }
 
-    /** What an expression must give. */
+    /** The required result type of an expression. */
     public enum Result {
         NUMBER,
         CONDITION
     }
 
     /**
-     * Compiles.
+     * Compiles an expression.
      *
-     * @throws ExpressionException with the place, when the text is not an expression of this result
+     * @throws ExpressionException if the text is not a valid expression with this result type
      */
     public Expression compile(String text, Result result) {
         try {
@@ -114,7 +114,7 @@ public final class Language {
                 || RegexSize.estimate(pattern.constant().stringValue()) > Selector.PATTERN_SIZE_MAX;
     }
 
-    /** The checker's words about the original text. */
+    /** Rewrites a message of the CEL type checker so that it refers to the original text. */
     private static String problem(String message, Rewriting rewriting) {
         String problem = message.replace(" (in container '')", "").replaceFirst(" \\(candidates: .*", "");
         for (Function function : Function.values())
@@ -125,7 +125,7 @@ public final class Language {
         return problem;
     }
 
-    /** The functions, bound to one evaluation; they live as long as it does, in its thread. */
+    /** Returns the functions bound to one evaluation. They are used only during it, on its thread. */
     @SuppressWarnings("Immutable")
     static List<CelFunctionBinding> bindings(Function.Context context, List<Evaluation.Input> inputs) {
         List<CelFunctionBinding> bindings = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.attune.tuning.expression;
 
-/** Travels through CEL from a function without an answer to the evaluation, which becomes missing. */
+/** Thrown through CEL by a function that has no data. The evaluation then has a missing result. */
 final class MissingSignalException extends RuntimeException {
     MissingSignalException(String why) {
         super(why, null, false, false);

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Our notation as CEL: selectors become variables, numbers become doubles, durations become seconds. Remembers where each
- * part came from, so that what the CEL checker finds is reported at its place in the original.
+ * Translates an expression to plain CEL: selectors become variables, numbers become doubles, and durations become
+ * seconds. Keeps a source map, so that CEL errors are reported at their position in the original text.
  */
 final class Rewriting {
     static final int LENGTH_MAX = 2_000;
@@ -34,7 +34,7 @@ final class Rewriting {
         return rewriting;
     }
 
-    /** The expression for the checker, on one line. */
+    /** Returns the CEL source, on one line. */
     String cel() {
         return cel.toString();
     }
@@ -43,12 +43,12 @@ final class Rewriting {
         return selectors;
     }
 
-    /** The longest duration that is named; 0 without any. */
+    /** Returns the longest duration in the expression; 0 if there is none. */
     double longestSeconds() {
         return longestSeconds;
     }
 
-    /** Where in the original the character at {@code offset} of the rewritten text came from. */
+    /** Maps an offset in the CEL source to the offset in the original text. */
     int original(int offset) {
         int[] best = {0, 0};
         for (int[] place : places) if (place[0] <= offset) best = place;
@@ -180,7 +180,7 @@ final class Rewriting {
     private boolean isNamePart(int index) {
         char c = text.charAt(index);
         if (isLetter(c) || isDigit(c)) return true;
-        // A metric's name may hold these, but not end with them: `a ? b : c` keeps its meaning.
+        // A metric name may contain these characters but not end with them, so `a ? b : c` keeps its meaning.
         return (c == ':' || c == '.') && index + 1 < text.length() && isLetter(text.charAt(index + 1));
     }
 

@@ -4,10 +4,10 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 
 /**
- * A bucket of changes that fills evenly over an hour.
+ * A token bucket of changes that refills evenly over an hour.
  *
- * @param perHour how many fit, and how many come back in an hour
- * @param tokens how many there are, as of {@code atMillis}
+ * @param perHour the capacity, which is also the hourly refill
+ * @param tokens the available tokens as of {@code atMillis}
  */
 public record Budget(int perHour, double tokens, long atMillis) {
     private static final double HOUR_MILLIS = 3_600_000;
@@ -16,12 +16,11 @@ public record Budget(int perHour, double tokens, long atMillis) {
         if (perHour < 0) throw new IllegalArgumentException("perHour: " + perHour + " (expected: >= 0)");
     }
 
-    /** A full one. */
     public static Budget full(int perHour, long nowMillis) {
         return new Budget(perHour, perHour, nowMillis);
     }
 
-    /** As of now. */
+    /** Returns this budget refilled up to the given time. */
     public Budget at(long nowMillis) {
         double more = Math.max(0, nowMillis - atMillis) / HOUR_MILLIS * perHour;
         return new Budget(perHour, Math.min(perHour, tokens + more), Math.max(atMillis, nowMillis));
@@ -31,7 +30,7 @@ public record Budget(int perHour, double tokens, long atMillis) {
         return tokens < 1;
     }
 
-    /** After one change; may owe one, when the change could not wait. */
+    /** Takes one token. A change that cannot wait may overdraw the budget by one. */
     public Budget spend() {
         return new Budget(perHour, Math.max(-1, tokens - 1), atMillis);
     }

@@ -8,13 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that may refuse a change, in a fixed order; the first refusal ends it. The standing checks apply whether
- * or not anything is proposed, so that a record can say why a policy would not have acted either.
+ * The safety checks of a change, in a fixed order. The first refusal ends the chain. The standing checks run even if
+ * nothing is proposed, so that a record can show why the policy could not have acted.
  *
- * <p>A proposal that relieves a hard goal in danger is not refused for being small, for caution, or for the budget: a goal
- * that must hold would otherwise be broken by the bookkeeping. It waits only for the loop's own delay, and costs no budget.
+ * <p>An urgent proposal, such as one that relieves a hard goal in danger, is exempt from the minimum size, the
+ * stabilization and the budget, because those limits would otherwise make the goal fail. It waits only for the urgent
+ * cooldown, and costs no budget.
  *
- * @param range what the key may be; null for words
+ * @param range the valid values of the key; null for a non-numeric key
  */
 public record GuardChain(@Nullable ValueRange range, Limits limits) {
     private static final int IN_FLIGHT_MAX = 1;
@@ -25,7 +26,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
     /**
      * Runs the standing checks, which apply whatever is proposed.
      *
-     * @param missing what is not known; empty when all is
+     * @param missing describes the missing data; empty if there is none
      */
     public GuardOutcome standing(Setting current, String missing, GuardFacts facts, GuardState state) {
         List<String> passed = new ArrayList<>();
@@ -124,7 +125,8 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             if (value < low || value > high)
                 note = "kept within " + Setting.of(low).text() + ".."
                         + Setting.of(high).text();
-            // Towards the value in force, so that no limit is passed by rounding; a whole step at least.
+            // Rounds a relief onward, and any other move towards the current value so that it stays within the step
+            // limit.
             double rounded = range.round(Math.max(low, Math.min(high, value)), relief ? direction : -direction);
             passed.add("bounds");
             return Setting.of(Math.max(low, Math.min(high, rounded)));
@@ -146,7 +148,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             if (refusal == null) passed.add("size");
         }
 
-        /** Away from relief, the safest wish of the last minutes counts. */
+        /** Limits a move in the unsafe direction to the safest proposal within the stabilization window. */
         Setting stabilized(Setting to) {
             if (range == null || !to.isNumber() || !current.isNumber() || limits.stabilizeMillis() == 0) return to;
             state = state.wished(to.number(), now, limits.stabilizeMillis());
@@ -194,7 +196,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             if (refusal == null) passed.add("quarantine");
         }
 
-        /** Only growth needs a key that binds; without an answer it waits. */
+        /** Refuses an increase if the key is not the bottleneck, or if that is unknown. */
         void binding(Setting to, GuardFacts facts) {
             boolean growth = to.isNumber() && current.isNumber() && to.number() > current.number();
             if (growth && facts.binding() == GuardFacts.Binding.NO)

@@ -4,17 +4,18 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 
 /**
- * What the guards need to know that is not the policy's own. The server gathers it; every text is empty when there is
- * nothing.
+ * The inputs of the safety checks that come from outside the policy. The server collects them. A string is empty if its
+ * condition does not apply.
  *
- * @param killed where automation is switched off: cluster, namespace, application or policy, and by whom
- * @param pinned why and until when a person keeps the key
- * @param frozen why changes are frozen now
- * @param busy which rollout locks the key's file
+ * @param killed at which scope automation is switched off, and by whom
+ * @param pinned why and until when a user has pinned the key
+ * @param frozen why changes are currently frozen
+ * @param busy the rollout that locks the key's file
  * @param owner another policy that owns the key
- * @param binding whether the key limits anything now
- * @param changesInFlight of the application
- * @param changesInFlightCluster {@link #ENVIRONMENT_FULL} if the environment allows no further change in progress, else less
+ * @param binding whether the key is currently a bottleneck
+ * @param changesInFlight the number of the application's changes in progress
+ * @param changesInFlightCluster {@link #ENVIRONMENT_FULL} if the environment allows no further change in progress, else
+ *     less
  * @param application the application's budget of changes
  * @param cluster the environment's budget
  */
@@ -32,23 +33,23 @@ public record GuardFacts(
     /** The value of {@code changesInFlightCluster} that refuses a change. */
     public static final int ENVIRONMENT_FULL = 3;
 
-    /** Whether the key limits anything. */
+    /** Whether the key is a bottleneck, according to the policy's {@code binding} condition. */
     public enum Binding {
         YES,
         NO,
-        /** The policy does not ask. */
+        /** The policy has no such condition. */
         NOT_ASKED,
-        /** It asks, but there was no answer. */
+        /** The condition has no data. */
         UNKNOWN
     }
 
-    /** Nothing speaks against a change; budgets of 20 and 60 an hour. */
+    /** Returns facts that allow any change, with full budgets of 20 and 60 changes per hour. */
     public static GuardFacts none(long nowMillis) {
         return new GuardFacts(
                 "", "", "", "", "", Binding.NOT_ASKED, 0, 0, Budget.full(20, nowMillis), Budget.full(60, nowMillis));
     }
 
-    /** The same with a kill switch, a pin or a freeze. */
+    /** Returns a copy with a kill switch, a pin or a freeze. */
     public GuardFacts held(String killedBy, String pinnedBy, String frozenBy) {
         return new GuardFacts(
                 killedBy,
@@ -63,7 +64,7 @@ public record GuardFacts(
                 cluster);
     }
 
-    /** The same with an answer about binding. */
+    /** Returns a copy with the result of the {@code binding} condition. */
     public GuardFacts binding(Binding answer) {
         return new GuardFacts(
                 killed,
@@ -78,13 +79,13 @@ public record GuardFacts(
                 cluster);
     }
 
-    /** The same with other changes around. */
+    /** Returns a copy with the given concurrent changes and owner. */
     public GuardFacts amid(String inProgress, String ownedBy, int inFlight, int inFlightCluster) {
         return new GuardFacts(
                 killed, pinned, frozen, inProgress, ownedBy, binding, inFlight, inFlightCluster, application, cluster);
     }
 
-    /** The same with other budgets. */
+    /** Returns a copy with other budgets. */
     public GuardFacts budgets(Budget ofApplication, Budget ofCluster) {
         return new GuardFacts(
                 killed,

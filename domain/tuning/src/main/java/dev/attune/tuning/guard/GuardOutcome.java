@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the chain says to a proposal.
+ * The result of the safety checks for a proposal.
  *
- * @param refusal why nothing may change; null when it may
- * @param detail of the refusal, in words
- * @param to the value that may be taken
- * @param clamped what was altered about the proposal, in words; empty for nothing
- * @param passed the guards that had nothing against it, in order
- * @param state what the guards remember now
+ * @param refusal why the change is refused; null if it is allowed
+ * @param detail the details of the refusal
+ * @param to the value that may be applied
+ * @param clamped how the proposal was limited; empty if it was not
+ * @param passed the names of the checks that passed, in order
+ * @param state the state of the checks afterwards
  */
 public record GuardOutcome(
         @Nullable RefusalReason refusal,

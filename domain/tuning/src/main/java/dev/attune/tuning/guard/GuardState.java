@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the guards remember about one key.
+ * The state of the safety checks for one key.
  *
- * @param changedMillis when automation changed it last; the least long for never
- * @param budget the key's own
- * @param wishes what was wanted lately, oldest first
- * @param quarantines what is blocked
- * @param rollbacks when changes were rolled back, of the last hour
+ * @param changedMillis when automation last changed the key; {@link Long#MIN_VALUE} for never
+ * @param budget the key's budget of changes
+ * @param wishes the recent proposals, oldest first
+ * @param quarantines the blocked values
+ * @param rollbacks the times of the rollbacks in the last hour
  */
 public record GuardState(
         long changedMillis, Budget budget, List<Wish> wishes, List<BlockedRange> quarantines, List<Long> rollbacks) {
@@ -27,19 +27,15 @@ public record GuardState(
         rollbacks = List.copyOf(rollbacks);
     }
 
-    /**
-     * A value that was wanted.
-     *
-     * @param value the number
-     */
+    /** A proposed value and its time. */
     public record Wish(long atMillis, double value) {}
 
-    /** Nothing happened yet. */
+    /** Returns the initial state. */
     public static GuardState start(int changesPerHour, long nowMillis) {
         return new GuardState(Long.MIN_VALUE, Budget.full(changesPerHour, nowMillis), List.of(), List.of(), List.of());
     }
 
-    /** After a wish; those older than {@code keepMillis} are forgotten. */
+    /** Adds a proposal, and drops those older than {@code keepMillis}. */
     GuardState wished(double value, long nowMillis, long keepMillis) {
         List<Wish> kept = new ArrayList<>();
         for (Wish wish : wishes) if (wish.atMillis() > nowMillis - keepMillis) kept.add(wish);
@@ -48,17 +44,17 @@ public record GuardState(
         return new GuardState(changedMillis, budget, kept, quarantines, rollbacks);
     }
 
-    /** After a relief of a hard goal in danger: nothing of the budget, or no change would be left to come back with. */
+    /** Records an urgent change. It costs no budget, or none would be left to restore the value later. */
     GuardState relieved(long nowMillis) {
         return new GuardState(nowMillis, budget, wishes, quarantines, rollbacks);
     }
 
-    /** After a change was let pass. */
+    /** Records a change and charges it to the budget. */
     public GuardState changed(long nowMillis) {
         return new GuardState(nowMillis, budget.at(nowMillis).spend(), wishes, quarantines, rollbacks);
     }
 
-    /** After a change to {@code value} was rolled back: the value is blocked. Reverts cost no budget. */
+    /** Records the rollback of a change to {@code value}, and blocks that value. Rollbacks cost no budget. */
     public GuardState rolledBack(Setting value, Setting from, long nowMillis) {
         int times = 0;
         List<BlockedRange> kept = new ArrayList<>();
@@ -74,7 +70,7 @@ public record GuardState(
         return new GuardState(changedMillis, budget, wishes, kept, recent);
     }
 
-    /** After a person declined a change to {@code value}: it is blocked for a while, and nothing is held against the policy. */
+    /** Temporarily blocks a value that a user rejected. This does not count as a rollback. */
     public GuardState withBlockedValue(Setting value, Setting from, long nowMillis) {
         return new GuardState(
                 changedMillis,
@@ -84,7 +80,7 @@ public record GuardState(
                 rollbacks);
     }
 
-    /** Whether two rollbacks happened within an hour: the policy is not to be trusted. */
+    /** Returns whether there were at least two rollbacks in the last hour, which trips the policy. */
     public boolean tripped(long nowMillis) {
         return rollbacks.stream().filter(at -> at > nowMillis - HOUR_MILLIS).count() >= 2;
     }

@@ -3,14 +3,14 @@ package dev.attune.tuning.guard;
 /**
  * How far and how often a policy may change its key.
  *
- * @param low the envelope's least value; negative infinity for the key's own
- * @param high its greatest
- * @param stepUp the greatest move away from relief, as a share of the value
- * @param stepRelief the greatest move of relief, likewise
- * @param deadBand moves smaller than this share are not worth it
- * @param cooldownMillis between two changes
- * @param urgentCooldownMillis between two changes that relieve a hard goal in danger
- * @param stabilizeMillis for how long a safer wish outlasts a bolder one
+ * @param low the lower end of the envelope; negative infinity to use the key's range
+ * @param high the upper end of the envelope
+ * @param stepUp the largest move in the unsafe direction, as a share of the value
+ * @param stepRelief the largest move in the safe direction, as a share of the value
+ * @param deadBand moves smaller than this share are refused
+ * @param cooldownMillis the minimum time between two changes
+ * @param urgentCooldownMillis the minimum time between the last change and an urgent one
+ * @param stabilizeMillis for how long a safer proposal takes precedence over a riskier one
  */
 public record Limits(
         double low,
@@ -21,7 +21,7 @@ public record Limits(
         long cooldownMillis,
         long urgentCooldownMillis,
         long stabilizeMillis) {
-    /** 25 % up, 50 % in relief, nothing under 3 %, a minute between changes, five minutes of caution. */
+    /** Steps of 25%, or 50% for relief; no change under 3%; one minute of cooldown; five minutes of stabilization. */
     public static final Limits DEFAULT =
             new Limits(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY, 0.25, 0.5, 0.03, 60_000, 30_000, 300_000);
 

@@ -1,26 +1,26 @@
 package dev.attune.tuning.guard;
 
-/** Why a change was refused or altered; names are stable and stand in records, metrics and answers. */
+/** Why a change was refused or limited. The names are stable: they appear in records, metrics and API responses. */
 public enum RefusalReason {
-    /** Automation is switched off, here or above. */
+    /** Automation is switched off for this policy or a wider scope. */
     KILLED("automation is switched off"),
-    /** A person keeps the value. */
+    /** A user has pinned the value. */
     PINNED("the key is pinned"),
-    /** No changes at this time. */
+    /** A freeze window is active. */
     FROZEN("changes are frozen"),
-    /** Too little is known. */
+    /** Metrics are missing or insufficient. */
     NO_DATA("too little is known"),
     /** A rollout locks the key's file. */
     BUSY("another change is in progress"),
     /** Another policy owns the key. */
     CONFLICT("another policy owns the key"),
-    /** Not worth a change. */
+    /** The change is below the minimum size. */
     TOO_SMALL("the change is too small"),
-    /** A safer value was wanted a short while ago. */
+    /** A safer value was proposed within the stabilization window. */
     STABILIZING("a safer value was wanted a short while ago"),
-    /** Too soon after the change before. */
+    /** The cooldown of the previous change has not elapsed. */
     COOLDOWN("it is too soon after the last change"),
-    /** Brought within bounds; the change goes on. */
+    /** The value was limited to its bounds, and the change proceeds. */
     CLAMPED("it was brought within bounds"),
     /** Too many changes this hour. */
     BUDGET("the budget of changes is used up"),
@@ -30,7 +30,7 @@ public enum RefusalReason {
     NOT_BINDING("the key does not limit anything now"),
     /** Too many automatic changes in flight. */
     BLAST("too many automatic changes are in flight"),
-    /** The policy itself is no longer trusted. */
+    /** The policy is tripped and only recommends. */
     TRIPPED("the policy's model is no longer trusted"),
     /** Not all instances have the last change yet. */
     UNACKNOWLEDGED("not all instances have the last change");
@@ -41,7 +41,7 @@ public enum RefusalReason {
         this.words = words;
     }
 
-    /** For a sentence: "... because {words}". */
+    /** Returns the clause that follows "because" in an explanation. */
     public String words() {
         return words;
     }

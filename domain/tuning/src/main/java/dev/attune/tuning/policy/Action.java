@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a policy changes and how the change reaches the fleet.
+ * What a policy changes and how the change is rolled out.
  *
- * @param file that holds the keys; of the policy's application and cluster
- * @param ranges of the keys, in their order; none for words
- * @param strategy how a change reaches the fleet
- * @param combine what holds when other policies want the same key
- * @param priority among those; the greatest owns the key
- * @param verifyMillis how long a change that all got at once is watched
- * @param holdoutMillis for how long a fifth of the instances is kept from a change at once, to be compared with; 0 for not
- *     at all
+ * @param file the file that contains the keys, in the policy's application and overlay
+ * @param ranges the ranges of the keys, in their order; empty for non-numeric keys
+ * @param combine how conflicts with other policies on the same key are resolved
+ * @param priority the highest priority owns the key
+ * @param verifyMillis how long an immediate change is monitored
+ * @param holdoutMillis how long a fifth of the instances keeps the old value of an immediate change, as a control
+ *     group; 0 for no holdout
  * @param yieldsToRolloutPolicy whether a rollout policy that covers the key takes precedence over {@code strategy}
  * @param stagedByDefault whether {@code strategy} is progressive only because the policy names none
  * @param total the limit of the key's sum over all instances; positive infinity for none
@@ -31,30 +30,30 @@ public record Action(
         boolean yieldsToRolloutPolicy,
         boolean stagedByDefault,
         double total) {
-    /** The file that is meant when a policy names none. */
+    /** The default file of a policy. */
     public static final String USUAL_FILE = "application.yaml";
 
-    /** Less than three points of comparison say nothing; more than an hour is no change at once. */
+    /** A shorter holdout has too few points to compare. With more than an hour, the change is not immediate. */
     private static final long HOLDOUT_MILLIS_MIN = 60_000;
 
     private static final long HOLDOUT_MILLIS_MAX = 3_600_000;
     private static final long VERIFY_MILLIS_MAX = 24L * 3_600_000;
 
-    /** How a change reaches the fleet. */
+    /** How a change is rolled out. */
     public enum Strategy {
-        /** All at once, then verified: only inside an envelope that is known to be safe. */
+        /** To all instances at once, then verified. Only within an envelope that is known to be safe. */
         IMMEDIATE,
-        /** Stage by stage, each judged. */
+        /** In stages, each of which is evaluated. */
         PROGRESSIVE,
-        /** All or none. */
+        /** To all instances or none. */
         ATOMIC
     }
 
-    /** What holds when several policies want one key. */
+    /** How conflicts between policies on the same key are resolved. */
     public enum Combine {
-        /** The one of the greatest priority owns it. */
+        /** The policy with the highest priority owns the key. */
         PRIORITY,
-        /** The safest wish wins; only among policies that all say so. */
+        /** The safest proposal wins, among the policies that all use this option. */
         SAFEST
     }
 
@@ -80,7 +79,7 @@ public record Action(
                     "combine: safest without a safe direction (expected: relief of the range)");
     }
 
-    /** The range of the only key. */
+    /** Returns the range of the first key. */
     public Optional<ValueRange> range() {
         return ranges.stream().findFirst();
     }

@@ -49,7 +49,7 @@ final class ActionReader {
                         total));
     }
 
-    /** As given, else the envelope in whole numbers; none for words. */
+    /** Returns the configured ranges, or else the envelope with a step of 1; empty for non-numeric keys. */
     private static List<ValueRange> ranges(Fields spec, int keys, TuningPolicy.Rhythm rhythm) {
         List<ValueRange> ranges = new ArrayList<>();
         if (spec.has("range")) ranges.add(range(spec.need("range"), rhythm.limits()));

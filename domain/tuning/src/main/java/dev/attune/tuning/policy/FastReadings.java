@@ -20,12 +20,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Judges the guards of a change that all instances got at once, against their own last hour. Points are six steps each,
- * as shorter ones resemble one another too much. Not controlled: there is nothing to compare with.
+ * Evaluates the guards of an immediate change against each metric's previous hour. There is no control group. Each
+ * point covers six steps, because shorter ones are too strongly correlated.
  *
- * @param query the application's signals now
- * @param facts for expressions that ask for more than signals
- * @param changedAtMillis when the instances had the new value
+ * @param query the application's current metrics
+ * @param facts the inputs of expressions other than metrics
+ * @param changedAtMillis when the instances applied the new value
  */
 public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis) {
     private static final int STEPS_PER_POINT = 6;
@@ -34,7 +34,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
     private static final double NEW_ERROR_LINES = 3;
     private static final double ALPHA = 0.01;
 
-    /** What each guard says. */
+    /** Returns the verdict of each guard. */
     public List<GuardVerdict> judge(List<GuardSpec> guards) {
         long critical = guards.stream().filter(each -> each.guard().critical()).count();
         List<GuardVerdict> verdicts = new ArrayList<>();
@@ -78,7 +78,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
         return points;
     }
 
-    /** Events since the change beside those of the time before it. */
+    /** Compares the events since the change with those before it. */
     private GuardVerdict events(GuardSpec.Events spec, double alpha) {
         Guard guard = spec.guard();
         long observed = Math.min(observedMillis(), POINTS_AFTER_MAX * pointMillis());
@@ -145,7 +145,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
             return GuardVerdict.of(guard, Verdict.INCONCLUSIVE, Double.NaN, 0, "too early");
         Selector lines = Selector.of("log_new_error_templates");
         Reading found = query.at(ask(startMillis() + observed)).increase(lines, observed);
-        // Without such lines there is no series of them.
+        // The series does not exist until the first such line.
         double count = found.isMissing() ? 0 : found.value();
         if (count < NEW_ERROR_LINES) return GuardVerdict.of(guard, Verdict.OK, count, 1, "no new kind of error");
         return GuardVerdict.of(
@@ -160,18 +160,18 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
         return query.steps().times(STEPS_PER_POINT);
     }
 
-    /** How much of the time since the change has been measured. */
+    /** Returns how much of the time since the change has been measured. */
     private long observedMillis() {
         long end = query.steps().windowEndMillis(query.nowMillis());
         return Math.max(0, end - startMillis());
     }
 
-    /** The begin of the first whole step after the change. */
+    /** Returns the start of the first full step after the change. */
     private long startMillis() {
         return query.steps().roundUp(changedAtMillis);
     }
 
-    /** When to ask for windows that end at {@code endMillis}, as they end a step behind the one that is asked in. */
+    /** Returns the query time for windows that end at {@code endMillis}. Windows lag one step behind the query. */
     private long ask(long endMillis) {
         return query.steps().evaluationMillis(endMillis);
     }

@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** A map of a YAML document, field by field; what nobody asked for is a mistake. */
+/** Reads a YAML map field by field. {@link #end} rejects unknown fields. */
 final class Fields {
     private static final int ITEMS_MAX = 64;
 
@@ -37,7 +37,7 @@ final class Fields {
         }
     }
 
-    /** Refuses fields that nobody read. */
+    /** Throws if a field was not read. */
     void end() {
         for (Map.Entry<String, Node> each : unread.entrySet())
             throw mistake(each.getValue(), "unknown field: " + each.getKey());
@@ -104,7 +104,7 @@ final class Fields {
         return text.equals("true");
     }
 
-    /** A number, or a share such as {@code 25%}. */
+    /** Reads a number, or a percentage such as {@code 25%}. */
     double number(String name, double otherwise) {
         return has(name) ? number(need(name), name) : otherwise;
     }
@@ -117,7 +117,7 @@ final class Fields {
                     percent ? text.substring(0, text.length() - 1).strip() : text);
             if (Double.isFinite(value)) return percent ? value / 100 : value;
         } catch (NumberFormatException e) {
-            // Said below, with the place.
+            // Reported below, with the position.
         }
         throw mistake(node, name + ": " + text + " (expected: a number or a share such as 25%)");
     }
@@ -129,7 +129,7 @@ final class Fields {
         return (int) value;
     }
 
-    /** Milliseconds of {@code 30s}, {@code 2m}, {@code 1h}, {@code 1d}. */
+    /** Reads a duration such as {@code 30s}, {@code 2m}, {@code 1h} or {@code 1d}, in milliseconds. */
     long duration(String name, long otherwise) {
         return has(name) ? duration(need(name), name) : otherwise;
     }
@@ -152,7 +152,7 @@ final class Fields {
         return Long.parseLong(text.substring(0, digits)) * unit;
     }
 
-    /** One of a few words. */
+    /** Reads an enum constant, written in lower case with hyphens. */
     <E extends Enum<E>> E word(String name, E[] words, @Nullable E otherwise) {
         if (otherwise != null && !has(name)) return otherwise;
         String text = text(name);
@@ -176,14 +176,14 @@ final class Fields {
             boolean block = style == DumperOptions.ScalarStyle.LITERAL || style == DumperOptions.ScalarStyle.FOLDED;
             int quote = style == DumperOptions.ScalarStyle.PLAIN ? 0 : 1;
             int line = mark.getLine() + e.line() + (block ? 1 : 0);
-            // The indentation of a block is not kept by the reader: there the column counts from its first letter.
+            // The parser drops the indentation of a block scalar, so there the column counts from its first character.
             int column = e.column() + (block || e.line() > 1 ? 0 : mark.getColumn() + quote);
             String problem = String.valueOf(e.getMessage()).replaceFirst("^line \\d+, column \\d+: ", "");
             throw new PolicyException(line, column, name + ": " + problem);
         }
     }
 
-    /** What a constructor refuses is a mistake at this node. */
+    /** Returns the value, and reports an {@link IllegalArgumentException} as an error at this node. */
     static <T> T checked(Node node, Supplier<T> value) {
         try {
             return value.get();

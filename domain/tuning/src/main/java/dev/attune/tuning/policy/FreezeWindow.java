@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Times in which automation changes nothing.
+ * A recurring period in which automation changes nothing.
  *
- * @param cron when one begins: minute, hour, day, month, weekday
- * @param forMillis how long it lasts
- * @param zone in which the cron expression is read
- * @param why for people
+ * @param cron the start times: minute, hour, day, month, weekday
+ * @param forMillis the duration
+ * @param zone the time zone of the cron expression
+ * @param why the reason that is shown to users
  */
 public record FreezeWindow(String cron, long forMillis, String zone, String why) {
     private static final long LONGEST_MILLIS = Duration.ofDays(31).toMillis();

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A guard as a policy names it: what is measured for it. */
+/** A guard as defined in a policy, with the source of its measurements. */
 public sealed interface GuardSpec {
     Guard guard();
 
@@ -30,18 +30,14 @@ public sealed interface GuardSpec {
         return guard().critical() || (hasLimit && result.verdict() == Verdict.FAST_FAIL);
     }
 
-    /**
-     * A level, evaluated on each instance.
-     *
-     * @param expression a number
-     */
+    /** A numeric expression that is evaluated on each instance. */
     record Level(Guard guard, Expression expression) implements GuardSpec {}
 
     /**
-     * Events.
+     * A count of events.
      *
-     * @param events how many there were
-     * @param exposure of how many; null to count them over time
+     * @param events the event counter
+     * @param exposure the counter of the total, such as all requests; null to count events per second
      * @param absentIsZero whether the event counter may not exist before the first event
      */
     record Events(Guard guard, Selector events, @Nullable Selector exposure, boolean absentIsZero)

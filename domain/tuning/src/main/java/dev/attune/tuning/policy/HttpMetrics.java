@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The HTTP server metrics of an application, in the convention of Spring, OpenTelemetry or the Prometheus clients. Requests to the Actuator are left out,
- * because health checks succeed while the application's own requests hang.
+ * The HTTP server metrics of an application, in the convention of Spring, OpenTelemetry or the Prometheus clients.
+ * Requests to the Actuator are left out, because health checks succeed while the application's own requests hang.
  *
  * @param accepted all but 4xx responses, which are what a wrong path or credential produces
  * @param succeeded neither 4xx nor 5xx responses, which are often much faster than real work
  * @param seconds the sum of the durations of {@code succeeded}; the same selector if that is a histogram
- * @param routeLabel the label that tells the routes apart
+ * @param routeLabel the label that identifies the route
  */
 record HttpMetrics(
         Selector all, Selector accepted, Selector failed, Selector succeeded, Selector seconds, String routeLabel) {

@@ -6,13 +6,14 @@ import dev.attune.tuning.expression.Expression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a policy finds values. */
+/** How a policy computes its values. */
 public sealed interface Method {
     /**
-     * A metric is to meet a goal.
+     * Moves the key so that a metric meets a goal.
      *
-     * @param gain of the metric to the key; NaN to take it from the profile, or to learn it
-     * @param proxy what the key bounds from above and the metric follows; null when the metric follows the key itself
+     * @param gain the response of the metric to the key; NaN to take it from the profile, or to learn it
+     * @param proxy the quantity that the key limits and that the metric follows; null if the metric follows the key
+     *     itself
      * @param throughput completed work per second; null unless the key is the size of a pool
      * @param helps the value of the field {@code helps}: 1 for higher, -1 for lower, 0 if it is absent
      * @param reclaims whether the key may pass its declared value while the goal is met
@@ -30,11 +31,11 @@ public sealed interface Method {
             implements Method {}
 
     /**
-     * A condition sets a value.
+     * Sets the value while a condition holds.
      *
-     * @param size of the breach; null when there is one step only
-     * @param clear when all is well; null for "the condition does not hold"
-     * @param warnings what is valid but probably not intended
+     * @param size the severity; null if there is only one step
+     * @param clear the recovery condition; null for the negation of {@code when}
+     * @param warnings describes settings that are valid but probably not intended
      */
     record ByThreshold(
             Expression when,
@@ -45,9 +46,9 @@ public sealed interface Method {
             implements Method {}
 
     /**
-     * A reward is climbed.
+     * Maximizes a reward by hill climbing.
      *
-     * @param cohort the share of instances that try, 0..0.5
+     * @param cohort the share of instances in the trial group, 0..0.5
      * @param regretPerDay the share of a day's reward that trials may cost
      * @param windows for how many windows of the reward a trial is measured
      */

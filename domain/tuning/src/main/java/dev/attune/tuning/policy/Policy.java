@@ -3,7 +3,7 @@ package dev.attune.tuning.policy;
 import dev.attune.model.config.Names;
 import java.util.List;
 
-/** A policy. */
+/** A tuning or rollout policy. */
 public sealed interface Policy permits TuningPolicy, RolloutPolicy {
     Metadata metadata();
 
@@ -11,12 +11,11 @@ public sealed interface Policy permits TuningPolicy, RolloutPolicy {
     List<GuardSpec> guards();
 
     /**
-     * Whose policy it is.
+     * The identity of a policy.
      *
-     * @param name within its application
-     * @param namespace of the application; a policy never acts outside of it
-     * @param app the application
-     * @param owner who is told; may be empty
+     * @param name unique within the application
+     * @param namespace the application's namespace; a policy never acts outside of it
+     * @param owner the responsible person or team; may be empty
      */
     record Metadata(String name, String namespace, String app, String owner) {
         public Metadata {

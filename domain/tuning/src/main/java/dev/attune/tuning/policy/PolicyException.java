@@ -3,7 +3,7 @@ package dev.attune.tuning.policy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 
-/** A text is no valid policy; says where. Saving it unchanged fails again. */
+/** Reports an invalid policy, with the position of the error. Retrying with the same text fails again. */
 public final class PolicyException extends AttuneException {
     private final int line;
     private final int column;

@@ -14,17 +14,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a policy reads from the signals for one tick.
+ * The metric inputs of a policy for one tick.
  *
- * @param signals its expressions' values by the names that a decision knows
- * @param binding whether the key limits anything now
+ * @param signals the results of its expressions, by the names that decisions use
+ * @param binding whether the key is currently a bottleneck
  */
 public record PolicyInputs(SortedMap<String, Evaluation> signals, GuardFacts.Binding binding) {
     public PolicyInputs {
         signals = Collections.unmodifiableSortedMap(new TreeMap<>(signals));
     }
 
-    /** Reads them, in the thread that owns the signals. */
+    /** Evaluates the inputs. Must be called on the thread that owns the metric store. */
     public static PolicyInputs read(TuningPolicy policy, SignalQuery query, Facts facts) {
         TreeMap<String, Evaluation> signals = new TreeMap<>();
         for (Map.Entry<String, Expression> each : policy.signals().entrySet())

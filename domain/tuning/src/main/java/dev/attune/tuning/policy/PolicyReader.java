@@ -27,14 +27,14 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
- * Reads policies. Strict: unknown fields, repeated fields, aliases and anything out of bounds are mistakes with a place.
- * Only the tree of nodes is built, never an object that the text names. Not safe to share while it reads.
+ * Parses policies strictly: unknown or duplicate fields, aliases of collections and out-of-range values are errors with
+ * a position. It builds only the YAML node tree, and never instantiates a class that the text names. Not thread-safe.
  */
 public final class PolicyReader {
-    /** How long a text may be, in characters; checked before anything is read. */
+    /** The maximum length of a text, in characters. Checked before parsing. */
     public static final int LENGTH_MAX = 64 << 10;
 
-    /** How many policies one text may hold. */
+    /** The maximum number of policies in one text. */
     public static final int POLICIES_MAX = 32;
 
     private static final String VERSION = "attune/v1";
@@ -62,16 +62,16 @@ public final class PolicyReader {
     }
 
     /**
-     * The policies of a text, one per document.
+     * Parses one policy from each YAML document of a text.
      *
-     * @throws PolicyException at the first mistake
+     * @throws PolicyException at the first error
      */
     public List<Policy> read(String text) {
         patternCost = 0;
         return readPolicies(text);
     }
 
-    /** Reads released policies without the total limit for patterns, so that those of earlier versions stay in force. */
+    /** Reads released policies without the total limit for patterns, so that those of earlier versions stay active. */
     public List<Policy> readStored(String text) {
         patternCost = Long.MIN_VALUE;
         return readPolicies(text);
@@ -85,9 +85,9 @@ public final class PolicyReader {
     }
 
     /**
-     * The guards of a text: a document with a list {@code guards}, or the guards of a policy.
+     * Parses the guards of a text. Each document is a policy, or has only a {@code guards} list.
      *
-     * @throws PolicyException at the first mistake
+     * @throws PolicyException at the first error
      */
     public List<GuardSpec> guards(String text) {
         patternCost = 0;
@@ -131,7 +131,7 @@ public final class PolicyReader {
             throw new PolicyException(
                     mark == null ? 1 : mark.getLine() + 1, mark == null ? 1 : mark.getColumn() + 1, e.getProblem());
         } catch (YAMLException | IndexOutOfBoundsException | IllegalStateException e) {
-            // The parser trips over some malformed tags and escapes instead of naming them.
+            // For some malformed tags and escapes, the parser throws an exception without a position.
             throw new PolicyException(1, 1, "not valid YAML");
         }
         if (documents.isEmpty()) throw new PolicyException(1, 1, "policy: none (expected: at least one document)");
@@ -169,7 +169,7 @@ public final class PolicyReader {
     }
 
     private TuningPolicy tuning(Metadata metadata, Fields spec, boolean preset) {
-        // Nothing acts by itself unless its author says so.
+        // A policy acts automatically only if its author opts in.
         Mode mode = spec.word("mode", Mode.values(), Mode.RECOMMEND);
         List<String> keys = spec.has("key") ? List.of(spec.text("key")) : spec.texts("keys");
         Method method = method(spec, preset);

@@ -195,7 +195,7 @@ enum Preset {
         return spec.has("alert") ? "alert(\"" + name(spec, "alert") + "\")" : condition;
     }
 
-    /** Returns a parameter that can stand between quotes in an expression. */
+    /** Returns a parameter that is safe to quote in an expression. */
     private static String name(Fields spec, String field) {
         String name = spec.text(field);
         if (name.chars().anyMatch(c -> c == '"' || c == '\\' || c < ' '))

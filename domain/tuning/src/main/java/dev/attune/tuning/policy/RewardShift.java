@@ -32,7 +32,7 @@ public record RewardShift(double change, double standardError) {
         int recent = Math.min(1, earlier.length);
         for (int k = 1; k < earlier.length; k++) {
             if (before.get(k - 1) - before.get(k) != pointMillis) continue;
-            // Older windows may be from before an earlier win, so they tell the noise but not the level.
+            // Older windows may be from before an earlier win, so they show the noise but not the level.
             if (recent == k && k < BEFORE_MAX) recent++;
             double difference = Math.abs(earlier[k] - earlier[k - 1]);
             if (!Double.isNaN(difference)) differences.add(difference);

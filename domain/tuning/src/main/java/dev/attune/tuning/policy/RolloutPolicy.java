@@ -3,16 +3,16 @@ package dev.attune.tuning.policy;
 import java.util.List;
 
 /**
- * How any change of some keys reaches the fleet, a person's too.
+ * Defines how every change of some keys is rolled out, including manual changes.
  *
- * @param keys patterns with {@code *} for any characters
- * @param stages by rising size
- * @param stageMillisMin how long a stage is watched at least
- * @param deadlineMillis when a stage that stays inconclusive ends
- * @param bakeMillis how long all instances are watched at the end
- * @param rollBackWhenInconclusive at the deadline; else it waits for a person
- * @param guardsFrom the tuning policy whose guards judge
- * @param guards its own guards
+ * @param keys patterns in which {@code *} matches any characters
+ * @param stages sorted by ascending size
+ * @param stageMillisMin the minimum time for which a stage is monitored
+ * @param deadlineMillis the time after which an inconclusive stage ends
+ * @param bakeMillis how long all instances are monitored at the end
+ * @param rollBackWhenInconclusive whether to roll back at the deadline rather than wait for a user
+ * @param guardsFrom the tuning policy whose guards are used
+ * @param guards the policy's own guards
  * @param restart whether the rollout restarts the instances on which a changed key is not live
  */
 public record RolloutPolicy(
@@ -49,7 +49,7 @@ public record RolloutPolicy(
     }
 
     /**
-     * How many have the new release at the end of a stage.
+     * How many instances have the new release at the end of a stage.
      *
      * @param instances a number; 0 when a share is given
      * @param share 0..1; 0 when a number is given
@@ -62,12 +62,14 @@ public record RolloutPolicy(
         }
     }
 
-    /** Whether the policy is about this key. */
+    /** Returns whether the policy covers a key. */
     public boolean matches(String key) {
         return keys.stream().anyMatch(pattern -> matches(pattern, key));
     }
 
-    /** Takes each part of the pattern at its first place, which is enough; so the work is bounded by both lengths. */
+    /**
+     * Matches each literal part at its first occurrence. That needs no backtracking, so both lengths limit the work.
+     */
     private static boolean matches(String pattern, String key) {
         String[] parts = pattern.split("\\*", -1);
         if (parts.length == 1) return pattern.equals(key);

@@ -26,17 +26,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Reads from the signals what a stage's guards are judged by: of each instance that is compared, its level at each
- * point of time before and after the change, and how many events there were. What was measured before comes from the
- * buffer, so a stage can begin at once; what an earlier rollout disturbed is left out of it. A view of the store; one
- * thread.
+ * Reads the evidence for a stage's guards: for each compared instance, its values before and after the change, and its
+ * event counts. The history comes from the store, so a stage can start immediately. Periods of earlier rollouts are
+ * left out. A view of the store. Not thread-safe.
  *
- * @param store the application's signals
- * @param fleet who is on which side
- * @param facts for expressions that ask for more than signals
+ * @param store the application's metrics
+ * @param fleet the side of each instance
+ * @param facts the inputs of expressions other than metrics
  * @param change when the canaries got the new release
- * @param pointMillis between two points; best no shorter than the windows of the expressions
- * @param disturbances when other changes were tried on some of the instances
+ * @param pointMillis the interval between points; ideally at least the longest window of the expressions
+ * @param disturbances when other changes ran on some of the instances
  */
 public record StageReadings(
         SignalStore store,
@@ -45,17 +44,17 @@ public record StageReadings(
         Change change,
         long pointMillis,
         Disturbances disturbances) {
-    /** Points before the change. */
+    /** The number of points that are read from before the change. */
     public static final int POINTS_BEFORE = 60;
 
-    /** How far back they are looked for, in points, when something disturbed the newest. */
+    /** How far back to search for undisturbed points, in points. */
     private static final int REACH = 3 * POINTS_BEFORE;
 
     private static final int POINTS_AFTER_MAX = 360;
     private static final int DISPERSION_STEPS = 6;
     private static final double KNOWN_MIN = 0.8;
 
-    /** Points before the change without which an instance is young. */
+    /** An instance with fewer points before the change counts as young. */
     private static final int POINTS_KNOWN_MIN = 24;
 
     private static final int YOUNG_STEPS = 30;
@@ -70,11 +69,12 @@ public record StageReadings(
     }
 
     /**
-     * When the canaries got the release, in milliseconds since 1970.
+     * When the canaries got the release, in epoch milliseconds.
      *
-     * @param begunMillis before it none of them had it
-     * @param settledMillis from then on all of them had it
-     * @param calmMillis from then on the instances no longer suffer from an earlier release that was rolled back; 0 without one
+     * @param begunMillis before this time, none of them had it
+     * @param settledMillis from this time on, all of them had it
+     * @param calmMillis from this time on, an earlier release that was rolled back no longer affects the instances; 0
+     *     if there was none
      */
     public record Change(long begunMillis, long settledMillis, long calmMillis) {
         /** A longer window would leave the canaries unchecked for too long. */
@@ -96,14 +96,14 @@ public record StageReadings(
                         "begunMillis: " + begunMillis + " (expected: <= " + settledMillis + ")");
         }
 
-        /** The begin of the first whole step after it. */
+        /** Returns the start of the first full step after the change. */
         public long afterMillis(Steps steps) {
             return steps.roundUp(settledMillis);
         }
 
         /**
-         * Where what was before ends: a step early, as clocks differ, and one bad sample among the good would look like
-         * noise that hides the next.
+         * Returns the end of the history. It is one step early because of clock skew: a single bad sample in the
+         * history would look like noise, and hide the regression.
          */
         public long beforeMillis(Steps steps) {
             return steps.roundDown(begunMillis) - steps.millis();
@@ -111,10 +111,10 @@ public record StageReadings(
     }
 
     /**
-     * Where the windows of the points before a change end, oldest first: the newest {@value #POINTS_BEFORE} that nothing
-     * disturbed, and fewer when there are not so many within three times as long.
+     * Returns the window ends of the points before a change, oldest first. These are the newest {@value #POINTS_BEFORE}
+     * undisturbed points, or fewer if three times that range does not contain enough.
      *
-     * @param newestMillis where the newest may end
+     * @param newestMillis the latest time at which a window may end
      */
     public static long[] endsBefore(long newestMillis, long pointMillis, Disturbances disturbances) {
         long[] ends = new long[POINTS_BEFORE];
@@ -127,10 +127,10 @@ public record StageReadings(
     }
 
     /**
-     * An instance's points before a change without those of its warm-up, when it was first measured among them: caches
-     * are empty and code is not compiled yet, so they are unlike all others.
+     * Returns an instance's points before a change, with those of its warm-up set to NaN if it started in that period.
+     * They are not representative, because caches are empty and code is not compiled yet.
      *
-     * @param points oldest first; not a number where one is unknown
+     * @param points oldest first; NaN for an unknown point
      */
     public static double[] withoutStart(double[] points, long pointMillis, Steps steps) {
         double[] settled = points.clone();
@@ -143,9 +143,9 @@ public record StageReadings(
     }
 
     /**
-     * The evidence of a guard; none of one that asks for new errors, which come from the logs.
+     * Returns the evidence for a guard with an expression or counts; empty for other guards.
      *
-     * @param earlier the evidence that earlier stages left for a count
+     * @param earlier the evidence that earlier stages left for a counting guard
      */
     public Optional<GuardEvidence> read(GuardSpec spec, double earlier, long nowMillis) {
         if (spec instanceof GuardSpec.Level level)
@@ -189,11 +189,13 @@ public record StageReadings(
                 series(kept, false, LevelsOf::since));
     }
 
-    /** What is compared of one instance. */
+    /** The measurements of one compared instance. */
     private interface Of {
         boolean isCanary();
 
-        /** Whether it is too new to be compared with others: the first minutes of a process are unlike the rest. */
+        /**
+         * Returns whether the instance is too new to compare. The first minutes of a process are not representative.
+         */
         boolean isYoung();
     }
 
@@ -210,7 +212,7 @@ public record StageReadings(
         return instances.stream().filter(which).count();
     }
 
-    /** Without the young ones, on each side that has others. */
+    /** Removes the young instances from each side that also has older ones. */
     private static <T extends Of> List<T> settled(List<T> all) {
         boolean canaries = all.stream().anyMatch(each -> each.isCanary() && !each.isYoung());
         boolean baseline = all.stream().anyMatch(each -> !each.isCanary() && !each.isYoung());
@@ -291,7 +293,7 @@ public record StageReadings(
         return new Count(events, exposure);
     }
 
-    /** Of the counts of each minute of an undisturbed hour before the change, of all who are compared. */
+    /** Returns the dispersion of the instances' events per minute in an undisturbed hour before the change. */
     private double dispersion(Selector events) {
         long windowMillis = store.steps().times(DISPERSION_STEPS);
         List<Double> minutes = new ArrayList<>();
@@ -303,7 +305,7 @@ public record StageReadings(
                 minutes.stream().mapToDouble(Double::doubleValue).toArray());
     }
 
-    /** When to ask for windows that end at {@code endMillis}, as they end a step behind the one that is asked in. */
+    /** Returns the query time for windows that end at {@code endMillis}. Windows lag one step behind the query. */
     private long ask(long endMillis) {
         return store.steps().evaluationMillis(endMillis);
     }

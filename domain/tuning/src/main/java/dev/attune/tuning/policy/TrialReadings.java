@@ -21,35 +21,36 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads what a climb decides by: the reward of each instance at points of time, as many as the policy's windows, with
- * the candidate on some and the incumbent on the others at the same time, each instance measured from its own mean
- * before. What was before is taken from moments at which no trial ran. A view of the store; one thread.
+ * Reads the measurements of a hill climbing policy: the reward of each instance in each of the policy's windows, while
+ * some instances run the candidate and the others the incumbent. Each instance is compared with its own earlier mean,
+ * taken from periods without a trial. A view of the store. Not thread-safe.
  *
  * <pre>
- *   D_t = mean over candidates (y_it - own mean before) - mean over the others (y_jt - own mean before)
- *   difference = mean of D_t over the windows - median of D_t before, of logarithms of y when all are positive
- *   error      = sqrt(v n / (n - 2) (1 / windows + pi / 2 / n)),  n points before, v = the greatest of their spread
- *                (1.4826 times the median absolute deviation) squared, var(D_t), windows * var(means of blocks of so many)
+ * D_t = mean over candidates (y_it - own mean before) - mean over the others (y_jt - own mean before)
+ * difference = mean of D_t over the windows - median of D_t before, using log(y) if all y are positive
+ * error      = sqrt(v n / (n - 2) (1 / windows + pi / 2 / n)), with n points before, where v is the largest of
+ *              (1.4826 * their median absolute deviation)^2, var(D_t), and windows * var(means of blocks of
+ *              that many points)
  * </pre>
  *
- * When the load changes, groups differ for a moment: points before that lie far from the others are brought nearer before
- * they are taken in blocks, and move neither the median nor the spread much.
+ * <p>A change of the load makes the groups differ briefly. Such outliers among the earlier points are clamped before
+ * the block means are taken, and have little effect on the median and the deviation.
  *
- * @param store the application's signals
- * @param facts for expressions that ask for more than signals
- * @param trials when trials ran, apart from the present one
+ * @param store the application's metrics
+ * @param facts the inputs of expressions other than metrics
+ * @param trials the periods of earlier trials
  */
 public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts, List<Span> trials) {
-    /** How far back quiet moments are looked for, in points, and how many are enough. */
+    /** How far back to search for points without a trial, and how many of them to use. */
     private static final int LOOK_BACK = 120;
 
     private static final int BEFORE_MAX = 30;
-    /** The variance of a median of normal points, in that of their mean. */
+    /** The variance of the median of normally distributed points, relative to that of their mean. */
     private static final double MEDIAN_VARIANCE = Math.PI / 2;
 
     private static final double KNOWN_MIN = 0.8;
     private static final int INSTANCES_MIN = 2;
-    /** The windows on which a judgement of the whole fleet depends, unless the policy has fewer. */
+    /** The number of windows needed to evaluate the whole fleet, unless the policy has fewer. */
     private static final int FLEET_WINDOWS = 2;
 
     private static final double LOAD_MAX = 10;
@@ -59,8 +60,9 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
     }
 
     /**
-     * Before a trial: whether enough is known to begin one, and what the incumbent gives. At least one window since the last
-     * trial has to be: else trials in a row would all be measured against the same few points, and err alike.
+     * Measures the incumbent before a trial, and checks that there is enough data to start one. That includes at least
+     * one window since the last trial. Otherwise consecutive trials would be compared with the same few points, and
+     * share their error.
      */
     public Measured resting(ConnectedInstances fleet, long nowMillis) {
         long newest = store.steps().windowEndMillis(nowMillis);
@@ -80,11 +82,11 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
     }
 
     /**
-     * During a trial: of the windows that have been measured so far. While these are not all, that is missing.
+     * Measures a running trial in the windows that are complete. Until all are, the result reports missing data.
      *
-     * @param fleet with the candidates as canaries and the others as baseline
+     * @param fleet the trial group as canaries, and the other instances as baseline
      * @param begunMillis when the trial began
-     * @param appliedMillis when all candidates had the value
+     * @param appliedMillis when the whole trial group had the value
      */
     public Measured trying(ConnectedInstances fleet, long begunMillis, long appliedMillis, long nowMillis) {
         int windows = policy.byClimb().windows();
@@ -174,15 +176,15 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
         double[] usual = Points.bounded(before, before, 0);
         double blocks = after.length * Moments.variance(Moments.blockMeans(usual, after.length));
         double v = Math.max(Math.max(spread * spread, Moments.variance(after)), blocks);
-        // Of few points the spread is poorly known (the variance of Student's t).
+        // With few points the spread is uncertain, so this applies the variance of Student's t-distribution.
         v *= before.length / Math.max(1.0, before.length - 2.0);
         return StrictMath.sqrt(v / after.length + MEDIAN_VARIANCE * v / before.length);
     }
 
-    /** Ends of windows until {@code endMillis} in which all had the same value, the newest first. */
+    /** Returns the ends of the windows up to {@code endMillis} that no trial affected, newest first. */
     private List<Long> quiet(long endMillis) {
         long point = policy.pointMillis();
-        // Before the oldest trial that is remembered there were others, when so many are.
+        // If the list of trials is full, there may have been others before its oldest entry.
         long since = trials.size() < ClimbMemory.TRIALS_MAX
                 ? Long.MIN_VALUE
                 : trials.get(0).fromMillis();
@@ -228,7 +230,7 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
         return known.length < KNOWN_MIN * instances.size() ? Double.NaN : Moments.mean(known);
     }
 
-    /** How near the tightest level is to its limit, on average over instances and windows. */
+    /** Returns how close the tightest guard is to its limit, averaged over instances and windows; 1 at the limit. */
     private double load(List<String> instances, long end, int windows, long nowMillis) {
         double tightest = Double.NaN;
         for (GuardSpec each : policy.guards()) {
@@ -247,20 +249,20 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
     private double value(Expression expression, String instance, long endMillis, long nowMillis) {
         Quality alone = new Quality(policy.rhythm().quality().coverageMin(), 1);
         ConnectedInstances one = ConnectedInstances.of(List.of(instance));
-        // Windows end a step behind the one that is asked in.
+        // Windows lag one step behind the query time.
         SignalQuery query = new SignalQuery(
                 store, one, alone, Math.min(nowMillis, store.steps().evaluationMillis(endMillis)));
         Evaluation evaluation = expression.evaluate(query, facts);
         return evaluation.isMissing() ? Double.NaN : evaluation.value();
     }
 
-    /** Rewards of both groups before and since. */
+    /** The rewards of both groups, before and during the trial. */
     private record Sides(
             List<double[]> candidatesBefore,
             List<double[]> othersBefore,
             List<double[]> candidates,
             List<double[]> others) {
-        /** Whether ratios mean something. */
+        /** Returns whether all rewards are positive, so that ratios are meaningful. */
         boolean positive() {
             for (List<double[]> each : List.of(candidatesBefore, othersBefore, candidates, others))
                 for (double[] points : each) for (double value : points) if (value <= 0) return false;

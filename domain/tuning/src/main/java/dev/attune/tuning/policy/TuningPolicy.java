@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy that changes keys by itself.
+ * A policy that changes keys automatically.
  *
- * @param keys that it owns; one, or up to three for a climb
- * @param action where the keys are, and how a change of them reaches the fleet
- * @param binding whether the key limits anything now; null when the policy does not ask
- * @param rhythm how often, how much and on what data
+ * @param keys the tuned keys: one, or up to three for hill climbing
+ * @param action the keys' file, and how a change is rolled out
+ * @param binding the condition that the key is a bottleneck; null if the policy has none
+ * @param rhythm the timing, the limits and the data requirements
  */
 public record TuningPolicy(
         Metadata metadata,
@@ -56,7 +56,7 @@ public record TuningPolicy(
     public static final String NO_DIRECTION =
             "the goal does not say which values of the key help; add helps: higher or helps: lower";
 
-    /** No leader waits longer than this. */
+    /** The upper limit of {@link #warmUpMillis}. */
     public static final long WARM_UP_MILLIS_MAX = 900_000;
 
     public TuningPolicy {
@@ -85,11 +85,11 @@ public record TuningPolicy(
     }
 
     /**
-     * How often, how much and on what data.
+     * The timing, the limits and the data requirements of a policy.
      *
-     * @param tickMillis between two decisions
-     * @param changesPerHour at most
-     * @param steps the metric step of the node; a tick is no shorter
+     * @param tickMillis the interval between two decisions
+     * @param changesPerHour the budget of changes
+     * @param steps the metric step of the node, which is also the shortest tick
      * @param limitsWithoutGain replaces {@code limits} for a goal without a gain, whose default steps are larger
      */
     public record Rhythm(
@@ -108,7 +108,7 @@ public record TuningPolicy(
         }
     }
 
-    /** Whose expressions the decision needs, by the names that {@link Decider} knows. */
+    /** Returns the expressions that a decision needs, by the names that {@link Decider} uses. */
     public java.util.SortedMap<String, Expression> signals() {
         java.util.TreeMap<String, Expression> signals = new java.util.TreeMap<>();
         if (method instanceof Method.ByGoal goal) {
@@ -124,7 +124,7 @@ public record TuningPolicy(
         return signals;
     }
 
-    /** All series that the policy reads, for the store to keep. */
+    /** Returns the selectors of all series that the policy reads, which the store must retain. */
     public List<Selector> selectors() {
         List<Selector> selectors = new ArrayList<>();
         for (Expression each : expressions()) {
@@ -137,8 +137,8 @@ public record TuningPolicy(
     }
 
     /**
-     * For how long a leader that has just begun to lead hears signals before it acts: the longest window that decisions
-     * and guards look at, at least a tick, at most {@value #WARM_UP_MILLIS_MAX} ms.
+     * Returns how long a new leader collects metrics before it acts: the longest window of the policy's signals and its
+     * {@code binding} condition, at least one tick and at most {@value #WARM_UP_MILLIS_MAX} ms.
      */
     public long warmUpMillis() {
         long longest = rhythm.tickMillis();
@@ -164,18 +164,18 @@ public record TuningPolicy(
         return method instanceof Method.ByGoal goal && Double.isNaN(goal.gain()) && !goal.preset();
     }
 
-    /** Why changes are frozen now; empty when they are not. */
+    /** Returns the reason of the active freeze window; empty if there is none. */
     public String frozen(long nowMillis) {
         for (FreezeWindow each : freezes) if (each.holds(nowMillis)) return each.why();
         return "";
     }
 
     /**
-     * The policy as a function; not for a climb, which goes by rounds.
+     * Returns the decision function of a goal or threshold policy. For hill climbing, use {@link #climber}.
      *
-     * @param version of the policy's text
+     * @param version the version of the policy's text
      * @param profiled the first estimate of a goal's model; null without a profile
-     * @throws IllegalArgumentException when the policy cannot act on such a key
+     * @throws IllegalArgumentException if the policy uses hill climbing, or is a goal without a range
      */
     public Decider decider(String version, @Nullable Model profiled) {
         @Nullable ValueRange range = action.range().orElse(null);
@@ -244,7 +244,7 @@ public record TuningPolicy(
         return range.clamp(range.round(action.total() / instances, -1));
     }
 
-    /** The climb over the keys, within the envelope. */
+    /** Returns the hill climbing search over the keys, limited to the envelope. */
     public HillClimb climb() {
         List<ValueRange> ranges = action.ranges().stream().map(this::narrow).toList();
         return new HillClimb(ranges, HillClimb.MIN_GAIN, byClimb().regretPerDay());
@@ -289,7 +289,7 @@ public record TuningPolicy(
         return all;
     }
 
-    /** The climb as a function. */
+    /** Returns the decision function of a hill climbing policy. */
     public Climber climber(String version) {
         return new Climber(
                 metadata.name(),
@@ -300,18 +300,18 @@ public record TuningPolicy(
                 settleMillis() + byClimb().windows() * pointMillis());
     }
 
-    /** What is climbed, and how. */
+    /** Returns the hill climbing settings. Throws if the policy uses another method. */
     public Method.ByClimb byClimb() {
         if (method instanceof Method.ByClimb climb) return climb;
         throw new IllegalArgumentException("method: no climb (expected: maximize)");
     }
 
-    /** How long a trial is left alone before it is measured. */
+    /** Returns how long a trial settles before it is measured. */
     public long settleMillis() {
         return rhythm.tickMillis();
     }
 
-    /** How far apart two measurements of a climb's reward are: as long as its longest window. */
+    /** Returns the interval between two measurements of the reward: its longest window, rounded up to whole steps. */
     public long pointMillis() {
         return rhythm.steps().count(byClimb().maximize().longestWindowMillis())
                 * rhythm.steps().millis();

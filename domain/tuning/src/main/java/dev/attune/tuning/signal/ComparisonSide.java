@@ -1,15 +1,15 @@
 package dev.attune.tuning.signal;
 
-/** On which side of a comparison an instance stands. */
+/** The group to which an instance belongs in a canary comparison. */
 public enum ComparisonSide {
     /** Has the new value. */
     CANARY,
-    /** Was drawn at the same time, and keeps the old value. */
+    /** Was selected together with the canaries, and keeps the old value. */
     BASELINE,
-    /** Neither. */
+    /** Is not compared. */
     OTHER;
 
-    /** As written in selectors. */
+    /** Returns the value of the {@code cohort} label in selectors. */
     public String label() {
         return switch (this) {
             case CANARY -> "canary";

@@ -6,24 +6,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The instances of an application that are connected now, and the side of a comparison on which each stands. The server
- * knows this from its own records; nothing in it was claimed by a metric.
+ * The connected instances of an application, each with its side in a comparison. The data comes from the server's own
+ * records, never from metric labels.
  *
- * @param cohorts by instance id
+ * @param cohorts the sides by instance id
  */
 public record ConnectedInstances(SortedMap<String, ComparisonSide> cohorts) {
     public ConnectedInstances {
         cohorts = Collections.unmodifiableSortedMap(new TreeMap<>(cohorts));
     }
 
-    /** Instances none of which is compared. */
+    /** Returns instances that are not part of a comparison. */
     public static ConnectedInstances of(List<String> instances) {
         SortedMap<String, ComparisonSide> cohorts = new TreeMap<>();
         for (String instance : instances) cohorts.put(instance, ComparisonSide.OTHER);
         return new ConnectedInstances(cohorts);
     }
 
-    /** The side of an instance; {@link ComparisonSide#OTHER} of one that is not connected. */
+    /** Returns the side of an instance; {@link ComparisonSide#OTHER} if it is not connected. */
     public ComparisonSide cohort(String instance) {
         return cohorts.getOrDefault(instance, ComparisonSide.OTHER);
     }

@@ -1,6 +1,6 @@
 package dev.attune.tuning.signal;
 
-/** Events: how many there were in each step, whether they arrive as totals or as increases. */
+/** A counter, stored as the increase in each step. Samples may be cumulative totals or deltas. */
 final class CounterSeries extends Series {
     private final FloatRing increases = new FloatRing(Steps.FINE_STEPS);
     private final FloatRing tenMinutes = new FloatRing(Steps.TEN_MINUTES);
@@ -25,14 +25,14 @@ final class CounterSeries extends Series {
     @Override
     SampleOutcome add(Sample sample, long step, boolean newer) {
         double increase = sample instanceof Sample.Increase delta ? delta.value() : sinceBefore((Sample.Total) sample);
-        // The first total of an instance tells nothing: when it began to count is not known.
+        // The first total has no increase, because it is unknown when the counter started.
         if (Double.isNaN(increase)) return SampleOutcome.KEPT;
         increases.add(step, (float) increase);
         tenMinutes.add(steps.tenMinutesOf(step), (float) increase);
         return SampleOutcome.KEPT;
     }
 
-    /** After a restart the whole total is new. */
+    /** Returns the increase since the previous total. After a counter reset, that is the whole total. */
     private double sinceBefore(Sample.Total sample) {
         double before = total;
         total = sample.value();

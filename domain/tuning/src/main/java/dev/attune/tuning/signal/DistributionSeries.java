@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distributions as DDSketches with a relative error of 1 % (Masson, Rim, Lee: DDSketch, VLDB 2019). At most {@value
- * #BINS_MAX} bins each: what does not fit is counted into the lowest, so high quantiles stay exact.
+ * A histogram, stored as DDSketches with a relative error of 1% (Masson, Rim, Lee: DDSketch, VLDB 2019). A sketch has
+ * at most {@value #BINS_MAX} bins. Beyond that, the lowest bins are merged, so high quantiles stay accurate.
  */
 final class DistributionSeries extends Series {
     static final double RELATIVE_ERROR = 0.01;
@@ -109,8 +109,9 @@ final class DistributionSeries extends Series {
     }
 
     /**
-     * What came since, by value: a value that is new had none before. Nothing at all when values that had some are gone,
-     * since then the buckets are others; the whole after a restart.
+     * Returns the increase of each bucket. A new bucket starts at zero, and after a reset the whole count is new.
+     * Returns an empty array for the first sample, or if a non-empty bucket is gone, because the layout has then
+     * changed.
      */
     private static double[] sinceBefore(double[] values, double[] before, double[] newValues, double[] after) {
         double[] difference = after.clone();

@@ -3,25 +3,20 @@ package dev.attune.tuning.signal;
 import java.util.List;
 
 /**
- * When instances of an application differed because somebody made them differ, as in a rollout over some of them. What was
- * measured then does not tell how much they differ by chance.
+ * The periods in which an application's instances deliberately had different values, as in a partial rollout. Metrics
+ * from those periods do not show how much the instances differ randomly.
  *
- * @param spans in no order; they may overlap
+ * @param spans unordered; they may overlap
  */
 public record Disturbances(List<Span> spans) {
-    /** Nobody made a difference. */
+    /** No disturbed periods. */
     public static final Disturbances NONE = new Disturbances(List.of());
 
     public Disturbances {
         spans = List.copyOf(spans);
     }
 
-    /**
-     * One of them.
-     *
-     * @param fromMillis since 1970
-     * @param toMillis not before {@code fromMillis}
-     */
+    /** One disturbed period, in epoch milliseconds. */
     public record Span(long fromMillis, long toMillis) {
         public Span {
             if (toMillis < fromMillis)
@@ -29,7 +24,7 @@ public record Disturbances(List<Span> spans) {
         }
     }
 
-    /** Whether one of them has a part in the time from one moment to another. */
+    /** Returns whether a disturbed period overlaps the given one. */
     public boolean touch(long fromMillis, long toMillis) {
         for (Span each : spans) if (each.fromMillis() < toMillis && each.toMillis() > fromMillis) return true;
         return false;

@@ -3,16 +3,15 @@ package dev.attune.tuning.signal;
 import java.util.Arrays;
 
 /**
- * Values of the newest steps; a step without a value is not a number. Grows from little to its bound as steps are
- * written, so that a series that lives shortly costs little.
+ * A ring buffer with one value for each recent step; NaN for a step without a value. It starts small and grows up to
+ * its capacity as steps are written, so that short-lived series use little memory.
  */
 final class FloatRing {
     private static final int FIRST_CAPACITY = 32;
 
     private final int capacityMax;
     private float[] values;
-    // Invariant: slots in (newest - values.length, newest] are in the array, all older ones are forgotten or not a
-    // number.
+    // Invariant: the array holds the steps in (newest - values.length, newest]. Older steps read as NaN.
     private long newest = Long.MIN_VALUE;
     private long oldest = Long.MAX_VALUE;
 
@@ -22,13 +21,13 @@ final class FloatRing {
         Arrays.fill(values, Float.NaN);
     }
 
-    /** The value of a step; not a number when there is none. */
+    /** Returns the value of a step; NaN if there is none. */
     float get(long step) {
         if (step > newest || newest - step >= values.length || step < oldest) return Float.NaN;
         return values[index(step)];
     }
 
-    /** Sets the value of a step; one that is older than the ring reaches is ignored. */
+    /** Sets the value of a step. Ignores a step that is too old for the ring. */
     void set(long step, float value) {
         if (newest == Long.MIN_VALUE) {
             newest = step;

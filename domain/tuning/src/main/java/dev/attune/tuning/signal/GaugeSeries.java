@@ -2,7 +2,7 @@ package dev.attune.tuning.signal;
 
 import org.jspecify.annotations.Nullable;
 
-/** A level: of each step its last value, and least, greatest and mean where a step saw several. */
+/** A gauge. Stores the last value of each step, plus the minimum, maximum and mean of steps with several samples. */
 final class GaugeSeries extends Series {
     private final FloatRing last = new FloatRing(Steps.FINE_STEPS);
     private final FloatRing tenMinuteSums = new FloatRing(Steps.TEN_MINUTES);
@@ -13,7 +13,7 @@ final class GaugeSeries extends Series {
         super(id, steps);
     }
 
-    /** Of steps with more than one sample. */
+    /** The aggregates of steps with more than one sample. */
     private static final class Detail {
         final FloatRing least = new FloatRing(Steps.FINE_STEPS);
         final FloatRing greatest = new FloatRing(Steps.FINE_STEPS);
@@ -63,7 +63,7 @@ final class GaugeSeries extends Series {
         return !Float.isNaN(last.get(step));
     }
 
-    /** The mean of the step; while nothing new comes, the last value for as long as it is valid. */
+    /** Returns the mean of the step. Without a sample in it, returns the previous value until that is stale. */
     @Override
     double value(long step) {
         long from = held(step);
@@ -90,7 +90,7 @@ final class GaugeSeries extends Series {
         return d == null || Float.isNaN(d.count.get(step)) ? value(step) : d.greatest.get(step);
     }
 
-    /** The step whose value is in force in {@code step}; the least long when none is. */
+    /** Returns the step whose value applies in {@code step}; {@link Long#MIN_VALUE} if there is none. */
     private long held(long step) {
         if (endedBy(step)) return Long.MIN_VALUE;
         long oldest = step - validSteps();

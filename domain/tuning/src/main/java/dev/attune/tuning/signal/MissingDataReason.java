@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** Why there is so little of a metric: the first question about one finds nothing, since it is kept only from then on. */
+/** Explains why a metric has too little data. For example, a series is recorded only from its first query on. */
 final class MissingDataReason {
     private MissingDataReason() {}
 
     /**
-     * The reason as the end of a sentence; empty when the data simply has gaps.
+     * Returns the reason as the end of a sentence; empty if the data merely has gaps.
      *
-     * @param firstWanted the first step that the question is about
+     * @param firstWanted the first step of the query's window
      */
     static String reason(
             SignalStore store, Selector selector, ConnectedInstances fleet, long firstWanted, long nowMillis) {

@@ -1,13 +1,14 @@
 package dev.attune.tuning.signal;
 
 /**
- * How complete data must be to count.
+ * The minimum completeness of the data for a query to have a result.
  *
- * @param coverageMin the least observed share of a window, per instance, 0..1; an instance below it is left out
- * @param instancesMin how many instances must be left; 0 for the greater of two and half of those connected, or the only instance
+ * @param coverageMin the share of a window that an instance must have reported, 0..1; other instances are left out
+ * @param instancesMin how many instances must remain; 0 for half of the connected ones but at least two, or one if only
+ *     one is connected
  */
 public record Quality(double coverageMin, int instancesMin) {
-    /** 80 % of the window, on two instances and half of the fleet. */
+    /** 80% of the window, on half of the instances and at least two. */
     public static final Quality DEFAULT = new Quality(0.8, 0);
 
     public Quality {

@@ -1,12 +1,12 @@
 package dev.attune.tuning.signal;
 
 /**
- * The answer to a question about signals: a value, or why there is none. What is missing is never 0.
+ * The result of a metric query: a value, or the reason why there is none. Missing data is never reported as 0.
  *
- * @param value not a number when missing
+ * @param value NaN if missing
  * @param coverage the observed share of the window, 0..1
- * @param instances how many instances it rests on
- * @param missing why there is no value; empty when there is one
+ * @param instances the number of instances that contributed
+ * @param missing why there is no value; empty if there is one
  */
 public record Reading(double value, double coverage, int instances, String missing) {
     public Reading {

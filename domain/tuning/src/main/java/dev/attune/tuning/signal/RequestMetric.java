@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * The histogram in which an application measures the duration of its requests.
  *
  * @param statusLabel the label with the HTTP status
- * @param routeLabel the label that tells the routes apart
+ * @param routeLabel the label that identifies the route
  */
 public record RequestMetric(String name, String statusLabel, String routeLabel) {
     private static final String LABEL = "([a-zA-Z_]\\w{0,99})";

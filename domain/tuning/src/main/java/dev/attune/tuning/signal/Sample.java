@@ -2,25 +2,25 @@ package dev.attune.tuning.signal;
 
 import java.util.Arrays;
 
-/** One measurement as it arrived. Values may be anything here; the store judges them. */
+/** One measurement as received. Its values are not validated until the store accepts it. */
 public sealed interface Sample {
     /**
-     * The bits of the not-a-number by which Prometheus says that a series has ended. A gauge or total of this value ends
-     * its series at once.
+     * The bits of the NaN with which Prometheus marks a series as stale. A gauge or total with this value ends its
+     * series immediately.
      */
     long STALE_MARKER = 0x7ff0000000000002L;
 
     SeriesId series();
 
-    /** When it was measured, in milliseconds of the epoch, by the sender's clock. */
+    /** Returns the time of the measurement in epoch milliseconds, by the sender's clock. */
     long atMillis();
 
-    /** Whether this says that its series has ended. */
+    /** Returns whether this is a staleness marker. */
     default boolean endsSeries() {
         return false;
     }
 
-    /** The current level of something. */
+    /** The current value of a gauge. */
     record Gauge(SeriesId series, long atMillis, double value) implements Sample {
         @Override
         public boolean endsSeries() {
@@ -28,7 +28,7 @@ public sealed interface Sample {
         }
     }
 
-    /** How much there has been since the instance started; falls only when it started again. */
+    /** The cumulative value of a counter. It decreases only when the instance restarts. */
     record Total(SeriesId series, long atMillis, double value) implements Sample {
         @Override
         public boolean endsSeries() {
@@ -36,15 +36,15 @@ public sealed interface Sample {
         }
     }
 
-    /** How much there was since the previous sample. */
+    /** The increase of a counter since the previous sample. */
     record Increase(SeriesId series, long atMillis, double value) implements Sample {}
 
     /**
-     * How often values near each of {@code values} occurred: a histogram by the middles of its buckets.
+     * A histogram whose buckets are represented by their midpoints.
      *
-     * @param values ascending
-     * @param counts one for each value
-     * @param cumulative counted since the instance started, else since the previous sample
+     * @param values the midpoints, ascending
+     * @param counts the count of each bucket
+     * @param cumulative whether the counts are since the instance started, rather than since the previous sample
      */
     record Distribution(SeriesId series, long atMillis, double[] values, double[] counts, boolean cumulative)
             implements Sample {

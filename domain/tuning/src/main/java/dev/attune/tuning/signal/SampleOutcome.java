@@ -1,32 +1,32 @@
 package dev.attune.tuning.signal;
 
-/** What became of a sample; everything but {@link #KEPT} and {@link #DISCOVERED} is a drop that is counted by reason. */
+/** The result of ingesting a sample. All but {@link #KEPT} and {@link #DISCOVERED} are drops, counted by reason. */
 public enum SampleOutcome {
-    /** In the buffer. */
+    /** Stored in its time series. */
     KEPT,
-    /** Nothing asks for its series; only its last value is known, for an hour. */
+    /** No selector matches its series, so only the last value is retained, for an hour. */
     DISCOVERED,
-    /** Came in under a credential of another application. */
+    /** Sent with the credential of another application. */
     FOREIGN,
     /** Its sender names no instance. */
     NO_INSTANCE,
-    /** More than two minutes ahead. */
+    /** More than two minutes in the future. */
     FUTURE,
     /** Older than ten minutes. */
     TOO_OLD,
-    /** Its step was closed before it came. */
+    /** Arrived after its step was closed. */
     LATE,
     /** Not after the previous sample of its series. */
     DUPLICATE,
-    /** Not a number, infinite, or a negative count. */
+    /** NaN, infinite, or a negative count. */
     NOT_FINITE,
-    /** Outside what was declared plausible. */
+    /** Outside the configured plausible range. */
     IMPLAUSIBLE,
-    /** Too many series of the application. */
+    /** The application has too many series. */
     SERIES_BUDGET,
     /** Too many labels, or one too long. */
     LABEL_BUDGET,
-    /** Its series has another kind. */
+    /** Its series has another metric type. */
     KIND,
     /** The leader's memory for the metrics of all applications is full. */
     MEMORY_BUDGET,

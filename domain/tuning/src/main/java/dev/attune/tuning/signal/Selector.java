@@ -6,15 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which series are meant: a metric's name and conditions on labels, written as in Prometheus ({@code
- * http_requests_total{code=~"5..", cohort="canary"}}). {@code instance} and {@code cohort} are labels that the centre
- * knows; no sender can set them.
+ * A series selector in Prometheus syntax, such as {@code http_requests_total{code=~"5..", cohort="canary"}}. The server
+ * sets the labels {@code instance} and {@code cohort}; senders cannot.
  *
- * @param metric the name
- * @param matchers the conditions; all must hold
+ * @param metric the metric name
+ * @param matchers the label matchers, all of which must match
  */
 public record Selector(String metric, List<Matcher> matchers) {
-    /** How long a selector's text may be. */
+    /** The maximum length of a selector's text. */
     public static final int LENGTH_MAX = 512;
 
     /** The largest {@linkplain RegexSize size} of a regular expression. */
@@ -29,7 +28,7 @@ public record Selector(String metric, List<Matcher> matchers) {
         matchers = List.copyOf(matchers);
     }
 
-    /** All series of a metric. */
+    /** Returns a selector for all series of a metric. */
     public static Selector of(String metric) {
         return parse(metric);
     }
@@ -48,7 +47,7 @@ public record Selector(String metric, List<Matcher> matchers) {
         }
     }
 
-    /** One condition; a label that is absent is empty. Patterns match whole values. */
+    /** A label matcher. An absent label counts as empty. Patterns must match the whole value. */
     public record Matcher(String label, Operator operator, String value, LabelPattern pattern) {
         boolean accepts(String actual) {
             return switch (operator) {
@@ -65,7 +64,7 @@ public record Selector(String metric, List<Matcher> matchers) {
         }
     }
 
-    /** A text is no selector. */
+    /** Reports an invalid selector. */
     public static final class SyntaxException extends IllegalArgumentException {
         private final int offset;
 
@@ -74,22 +73,22 @@ public record Selector(String metric, List<Matcher> matchers) {
             this.offset = offset;
         }
 
-        /** Where, counted in characters from the selector's start. */
+        /** Returns the position of the error, in characters from the selector's start. */
         public int offset() {
             return offset;
         }
     }
 
     /**
-     * Reads a selector.
+     * Parses a selector.
      *
-     * @throws SyntaxException with the place, when it is none
+     * @throws SyntaxException if the text is not a valid selector
      */
     public static Selector parse(String text) {
         return new Parser(text).selector();
     }
 
-    /** Whether the series is meant, when its instance is in {@code cohort}. */
+    /** Returns whether the selector matches a series whose instance is in {@code cohort}. */
     public boolean accepts(SeriesId series, ComparisonSide cohort) {
         if (!series.metric().equals(metric)) return false;
         for (Matcher matcher : matchers) {
@@ -104,7 +103,7 @@ public record Selector(String metric, List<Matcher> matchers) {
         return true;
     }
 
-    /** Whether some cohort of instances may be meant: what must be kept for this selector. */
+    /** Returns whether the selector matches the series in any cohort, so that the series must be stored. */
     boolean mayAccept(SeriesId series) {
         if (matchers.stream().noneMatch(each -> each.label().equals("cohort")))
             return accepts(series, ComparisonSide.OTHER);

@@ -4,7 +4,7 @@ import com.datadoghq.sketch.ddsketch.DDSketch;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** What is kept of one series: which steps were observed, and how long a value stays valid. */
+/** One stored time series. Tracks which steps have samples, and how long a value stays valid. */
 abstract class Series {
     private static final int GAPS = 5;
     private static final int VALID_STEPS_MIN = 3;
@@ -32,7 +32,7 @@ abstract class Series {
         this.id = id;
     }
 
-    /** Takes a sample whose time was found acceptable. */
+    /** Adds a sample whose timestamp has been validated. */
     final SampleOutcome accept(Sample sample) {
         if (!takes(sample)) return SampleOutcome.KIND;
         if (sample.endsSeries()) {
@@ -55,8 +55,8 @@ abstract class Series {
     }
 
     /**
-     * A sample that only just misses its step counts for it. Else a program that reports once a step, close to its end, would
-     * leave some steps empty and fill others twice for as long as it runs.
+     * Assigns a sample that only just misses its step to that step. Otherwise an application that reports once per
+     * step, close to the boundary, would keep leaving some steps empty and filling others twice.
      */
     private long stepOf(long atMillis) {
         long step = steps.at(atMillis);
@@ -67,15 +67,15 @@ abstract class Series {
 
     abstract boolean takes(Sample sample);
 
-    /** Whether a sample older than the newest still says something. */
+    /** Returns whether out-of-order samples are accepted. */
     abstract boolean takesOlder();
 
     abstract SampleOutcome add(Sample sample, long step, boolean newer);
 
-    /** Whether something arrived in this step. */
+    /** Returns whether the step has a sample. */
     abstract boolean observed(long step);
 
-    /** The step's contribution to windows: a level, an increase, or how many observations; not a number without one. */
+    /** Returns a gauge's value, a counter's increase or a histogram's count in the step; NaN if there is none. */
     abstract double value(long step);
 
     /** Returns the sum of the step's observations, or else its value. */
@@ -83,20 +83,22 @@ abstract class Series {
         return value(step);
     }
 
-    /** The least value within the step. */
+    /** Returns the minimum within the step. */
     double least(long step) {
         return value(step);
     }
 
-    /** The greatest value within the step. */
+    /** Returns the maximum within the step. */
     double greatest(long step) {
         return value(step);
     }
 
-    /** As {@link #value} of a coarser step, {@code tenMinutes} counted from the epoch. */
+    /**
+     * Returns the aggregate of a ten-minute period, numbered from the epoch: a counter's increase, or else the mean.
+     */
     abstract double tenMinutes(long tenMinutes);
 
-    /** The distribution observed in the step. */
+    /** Returns the histogram of the step; null if there is none. */
     @Nullable DDSketch sketch(long step) {
         return null;
     }
@@ -110,7 +112,7 @@ abstract class Series {
         return step > endedStep;
     }
 
-    /** When the first sample was measured that is kept. */
+    /** Returns the time of the first accepted sample. */
     final long firstAtMillis() {
         return firstAtMillis;
     }
@@ -119,7 +121,7 @@ abstract class Series {
         return lastAtMillis;
     }
 
-    /** The usual time between samples: the median of the last few. */
+    /** Returns the usual interval between samples: the median of the last few. */
     final long intervalMillis() {
         int known = Math.min(gapCount, GAPS);
         if (known == 0) return steps.millis();
@@ -128,13 +130,13 @@ abstract class Series {
         return Math.max(1, sorted[known / 2]);
     }
 
-    /** For how many steps a level stays valid without a new sample. */
+    /** Returns for how many steps a value stays valid without a new sample. */
     final int validSteps() {
         long millis = Math.min(VALID_MILLIS_MAX, Math.max(steps.times(VALID_STEPS_MIN), 3 * intervalMillis()));
         return (int) (millis / steps.millis());
     }
 
-    /** The observed share of the steps in {@code first..last}; a series that reports every n steps fills n with one. */
+    /** Returns the observed share of {@code first..last}. If samples come every n steps, each covers n steps. */
     final double coverage(long first, long last) {
         long count = last - first + 1;
         long observed = countObservedSteps(first, Math.min(last, endedStep));

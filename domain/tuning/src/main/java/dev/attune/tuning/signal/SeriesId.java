@@ -7,11 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One series: what is measured, on which instance, and the labels that tell it from others of the same name.
+ * Identifies a series by its metric, instance and labels.
  *
  * @param metric the name, {@code [a-zA-Z_:][a-zA-Z0-9_:.]*}
- * @param instance the id under which the instance takes its configuration
- * @param labels the other labels, by name; they never hold the instance, its application or its cohort
+ * @param instance the id with which the instance reads its configuration
+ * @param labels the other labels, by name; they never include the instance, its application or its cohort
  */
 public record SeriesId(String metric, String instance, SortedMap<String, String> labels)
         implements Comparable<SeriesId> {

@@ -1,13 +1,13 @@
 package dev.attune.tuning.signal;
 
 /**
- * Bounds of one application's buffer.
+ * The limits of one application's metric store.
  *
- * @param seriesMax series kept in steps
- * @param discoveredMax series of which only the last value is known
- * @param labelsMax labels of one series
- * @param labelBytesMax UTF-8 bytes of a metric's name, an instance's id, a label's name, a label's value
- * @param lateStepsMax closed steps that still take samples
+ * @param seriesMax the number of series with history
+ * @param discoveredMax the number of series of which only the last value is retained
+ * @param labelsMax the number of labels of one series
+ * @param labelBytesMax the UTF-8 length of a metric name, an instance id, a label name or a label value
+ * @param lateStepsMax the number of past steps that still accept samples
  */
 public record SignalLimits(int seriesMax, int discoveredMax, int labelsMax, int labelBytesMax, int lateStepsMax) {
     /** The default limits. */

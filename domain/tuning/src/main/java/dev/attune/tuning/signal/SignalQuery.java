@@ -13,11 +13,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
 /**
- * What the signals of an application were at one moment. Windows are {@code (t - w, t]} in whole steps and end at the
- * watermark. Over instances, events are summed, levels averaged and distributions merged. Instances that are not
- * connected, or whose window is covered too little, are left out; when too few are left the answer is missing.
+ * Queries an application's metrics as of one time. Windows are {@code (t - w, t]} in whole steps, and end at the
+ * watermark. Across instances, counters are summed, gauges averaged and histograms merged. Instances that are
+ * disconnected or cover too little of the window are left out. If too few remain, the result is missing.
  *
- * <p>A view of the store: valid until the store changes. One thread.
+ * <p>A view of the store, valid until the store changes. Not thread-safe.
  */
 public final class SignalQuery {
     private static final double EWMA_HALF_LIVES = 5;
@@ -39,7 +39,7 @@ public final class SignalQuery {
         this.last = steps.watermark(nowMillis);
     }
 
-    /** The same question for a single instance: a point of a comparison between instances. */
+    /** Returns this query restricted to one instance, for comparisons between instances. */
     public SignalQuery onInstance(String instance) {
         SortedMap<String, ComparisonSide> alone = new TreeMap<>();
         alone.put(instance, fleet.cohort(instance));
@@ -70,7 +70,7 @@ public final class SignalQuery {
                 .isPresent();
     }
 
-    /** The same question at another moment. */
+    /** Returns this query as of another time. */
     public SignalQuery at(long atMillis) {
         return new SignalQuery(store, fleet, quality, atMillis);
     }
@@ -100,12 +100,12 @@ public final class SignalQuery {
         return nowMillis;
     }
 
-    /** Events, or observations, per second, in the part of the window that is still retained. */
+    /** Returns the events or observations per second, in the part of the window that is still retained. */
     public Reading rate(Selector selector, long windowMillis) {
         return read(selector, eventWindow(selector, windowMillis), Window::rate);
     }
 
-    /** Events, or observations, in the window. */
+    /** Returns the number of events or observations in the window. */
     public Reading increase(Selector selector, long windowMillis) {
         return read(selector, eventWindow(selector, windowMillis), Window::total);
     }
@@ -135,7 +135,7 @@ public final class SignalQuery {
         return Reading.of(total, lines.coverage(), lines.instances());
     }
 
-    /** The mean over instances of levels, or of increases; of distributions the mean observation. */
+    /** Returns the average over series of gauge means or counter increases; for histograms, the mean observation. */
     public Reading avg(Selector selector, long windowMillis) {
         return read(selector, windowMillis, window -> {
             if (window.isDistribution())
@@ -144,7 +144,7 @@ public final class SignalQuery {
         });
     }
 
-    /** The sum over instances of mean levels, or of increases; of distributions the sum of observations. */
+    /** Returns the sum over series of gauge means or counter increases; for histograms, the sum of observations. */
     public Reading sum(Selector selector, long windowMillis) {
         return read(selector, windowMillis, window -> {
             if (window.isDistribution()) return window.observedSum();
@@ -154,7 +154,7 @@ public final class SignalQuery {
         });
     }
 
-    /** The least level or observation anywhere. */
+    /** Returns the smallest value or observation of any instance. */
     public Reading min(Selector selector, long windowMillis) {
         return read(selector, windowMillis, window -> {
             if (window.isDistribution()) return window.merged().getMinValue();
@@ -162,7 +162,7 @@ public final class SignalQuery {
         });
     }
 
-    /** The greatest level or observation anywhere. */
+    /** Returns the largest value or observation of any instance. */
     public Reading max(Selector selector, long windowMillis) {
         return read(selector, windowMillis, window -> {
             if (window.isDistribution()) return window.merged().getMaxValue();
@@ -170,7 +170,7 @@ public final class SignalQuery {
         });
     }
 
-    /** The newest valid level, averaged over instances; of events those of the last step. */
+    /** Returns the latest valid value, averaged over series. For counters, that is the increase in the last step. */
     public Reading last(Selector selector) {
         List<Series> alive =
                 store.select(selector, fleet).stream().filter(this::alive).toList();
@@ -186,12 +186,12 @@ public final class SignalQuery {
         return Reading.of(Moments.mean(newest), coverage, instances);
     }
 
-    /** The standard deviation of all steps' values of all instances. */
+    /** Returns the standard deviation over all steps and instances. */
     public Reading stddev(Selector selector, long windowMillis) {
         return read(selector, windowMillis, window -> Moments.standardDeviation(window.points(Series::value)));
     }
 
-    /** The {@code q}-quantile: of merged distributions to within 1 %, else of all steps' values. */
+    /** Returns the {@code q}-quantile: of the merged histograms, accurate to 1%, or else of the values of all steps. */
     public Reading quantile(double q, Selector selector, long windowMillis) {
         if (!(q >= 0 && q <= 1)) return Reading.missing("q: " + q + " (expected: 0..1)", 0, 0);
         return read(selector, windowMillis, window -> {
@@ -201,7 +201,7 @@ public final class SignalQuery {
         });
     }
 
-    /** How many of {@code whole} were {@code part}; missing when there was none of the whole. */
+    /** Returns the increase of {@code part} divided by that of {@code whole}; missing if the latter is zero. */
     public Reading ratio(Selector part, Selector whole, long windowMillis) {
         Reading below = increase(whole, windowMillis);
         if (below.isMissing()) return below;
@@ -211,7 +211,7 @@ public final class SignalQuery {
         return Reading.of(above.total() / below.value(), below.coverage(), below.instances());
     }
 
-    /** The mean of levels or increases, newer steps weighing more: half as much each {@code halfLifeMillis}. */
+    /** Returns the exponentially weighted mean of gauge values or counter increases. */
     public Reading ewma(Selector selector, long halfLifeMillis) {
         return read(selector, (long) (halfLifeMillis * EWMA_HALF_LIVES), window -> {
             double sum = 0;
@@ -230,14 +230,14 @@ public final class SignalQuery {
         });
     }
 
-    /** What is usual at this time of day. */
+    /** Returns the usual value at this time of day. */
     public Reading baseline(Selector selector) {
         SeasonalBaseline usual = seasonal(selector);
         if (usual.days() == 0) return Reading.missing("no earlier day to compare with", 0, 0);
         return Reading.of(usual.median(), (double) usual.days() / SeasonalBaseline.DAYS, fleet.size());
     }
 
-    /** How unusual the level or rate is for this time of day, in robust standard deviations. */
+    /** Returns how unusual the value or rate is for this time of day, in robust standard deviations. */
     public Reading zscore(Selector selector, long windowMillis) {
         boolean events = store.select(selector, fleet).stream().anyMatch(CounterSeries.class::isInstance);
         Reading now = events ? rate(selector, windowMillis) : avg(selector, windowMillis);
@@ -248,10 +248,10 @@ public final class SignalQuery {
     }
 
     /**
-     * By how much the canaries changed against the baseline group, each instance against itself: 0.1 for 10 % more
-     * (difference in differences of logarithms).
+     * Returns how much the canaries changed compared with the baseline group, such as 0.1 for 10% more. Each instance
+     * is compared with its own earlier value (difference in differences of logarithms).
      *
-     * @param changedAtMillis when the change was made; the least long without one
+     * @param changedAtMillis when the change was made; {@link Long#MIN_VALUE} if there is none
      */
     public Reading deltaAfterChange(Selector selector, long windowMillis, long changedAtMillis) {
         if (changedAtMillis == Long.MIN_VALUE) return Reading.missing("no change to compare with", 0, 0);
@@ -262,7 +262,7 @@ public final class SignalQuery {
         for (Map.Entry<String, ComparisonSide> each : fleet.cohorts().entrySet()) {
             if (each.getValue() == ComparisonSide.OTHER) continue;
             Reading after = onInstance(each.getKey()).avg(selector, windowMillis);
-            // One step more, as a window ends two steps behind its moment.
+            // Evaluates one step later, because windows lag behind the query time.
             Reading before = onInstance(each.getKey())
                     .at(steps.evaluationMillis(changedAtMillis))
                     .avg(selector, windowMillis);
@@ -302,13 +302,13 @@ public final class SignalQuery {
         return SeasonalBaseline.of(Math.floorDiv(tenMinutes, perDay), before);
     }
 
-    /** How many series have a value now; 0 is an answer. */
+    /** Returns the number of series that currently have a value. Never missing. */
     public Reading count(Selector selector) {
         long alive = store.select(selector, fleet).stream().filter(this::alive).count();
         return Reading.of((double) alive, 1, (int) alive);
     }
 
-    /** On how many connected instances there is a value now; 0 is an answer. */
+    /** Returns the number of connected instances that currently have a value. Never missing. */
     public Reading instances(Selector selector) {
         long alive = store.select(selector, fleet).stream()
                 .filter(this::alive)
@@ -318,13 +318,13 @@ public final class SignalQuery {
         return Reading.of((double) alive, 1, (int) alive);
     }
 
-    /** The observed share of the window, averaged over the instances that should report; 0 is an answer. */
+    /** Returns the observed share of the window, averaged over the instances that should report. Never missing. */
     public Reading coverage(Selector selector, long windowMillis) {
         Window window = new Window(selector, windowMillis, false);
         return Reading.of(window.coverage, window.coverage, window.instances);
     }
 
-    /** Whether nothing at all was observed in the window. */
+    /** Returns whether the window has no samples at all. */
     public boolean absent(Selector selector, long windowMillis) {
         long first = last - steps.count(windowMillis) + 1;
         for (Series series : store.select(selector, fleet))
@@ -445,7 +445,7 @@ public final class SignalQuery {
             return total / (count * (steps.millis() / 1000.0));
         }
 
-        /** A level's mean, or the increase. */
+        /** Returns the mean of a gauge, or else the increase in the window. */
         double natural(Series series) {
             double sum = 0;
             int known = 0;
@@ -482,7 +482,10 @@ public final class SignalQuery {
             return DoubleStream.of(points(Series::sum)).sum();
         }
 
-        /** Long windows are merged from minutes, as steps' sketches are kept for an hour only. */
+        /**
+         * Merges long windows from the one-minute sketches, because those of single steps are retained only for an
+         * hour.
+         */
         DDSketch merged() {
             DDSketch merged = DistributionSeries.empty();
             boolean byMinutes = last - first + 1 >= Steps.SKETCH_STEPS;

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measurements of one application, kept for decisions: fixed steps, bounded in series, labels and
- * time. Only series that some selector asks for are kept; of others the last value is known for an hour.
+ * Stores the metrics of one application for decisions, in fixed steps and with limits on series, labels and retention.
+ * Only series that a selector matches have a history. Of the others, the last value is retained for an hour.
  *
- * <p>Not a time-series database, and not durable: after a failover its windows are incomplete and say so. One thread;
- * time is handed in.
+ * <p>This is not a time-series database, and it is not durable: after a failover, its windows are incomplete and report
+ * that. Not thread-safe. The caller passes the time.
  */
 public final class SignalStore {
     private static final long FUTURE_MILLIS_MAX = 120_000;
@@ -31,7 +31,7 @@ public final class SignalStore {
     private static final int MATCH_COST_MAX = 20_000;
     private static final String SUM_SUFFIX = "_sum";
     private static final long DISCOVERY_MILLIS = 3_600_000;
-    /** A series that nothing was heard of for this long makes room. */
+    /** A series without samples for this long may be replaced when the store is full. */
     private static final long FORGET_MILLIS = 14L * 24 * 3_600_000;
 
     private final String application;
@@ -83,12 +83,7 @@ public final class SignalStore {
         return steps;
     }
 
-    /**
-     * What values of a series can be true.
-     *
-     * @param least inclusive
-     * @param greatest inclusive
-     */
+    /** The plausible range of a selector's values. Both ends are inclusive. */
     public record Plausible(Selector selector, double least, double greatest) {
         public Plausible {
             if (!(least <= greatest))
@@ -97,13 +92,13 @@ public final class SignalStore {
     }
 
     /**
-     * A series that nothing asks for.
+     * A series that no selector matches.
      *
-     * @param value the last one; of a distribution how many observations it had
+     * @param value its last value; for a histogram, the number of observations
      */
     public record Discovered(SeriesId series, double value, long atMillis) {}
 
-    /** What a series measures. */
+    /** The metric type: gauge, counter or histogram. */
     public enum Kind {
         LEVEL,
         EVENTS,
@@ -111,13 +106,13 @@ public final class SignalStore {
     }
 
     /**
-     * A series that is kept in steps.
+     * A series with history.
      *
-     * @param lastAtMillis when its newest sample was measured
+     * @param lastAtMillis the time of its newest sample
      */
     public record Kept(SeriesId series, Kind kind, long lastAtMillis) {}
 
-    /** Sets what policies, guards and tiles ask for; series that no longer are asked for are let go. */
+    /** Sets the selectors of policies, guards and charts, and drops the series that no longer match any. */
     public void want(List<Selector> selectors, List<Plausible> ranges) {
         Map<String, List<Selector>> before = wanted;
         wanted = selectors.stream().collect(Collectors.groupingBy(Selector::metric, TreeMap::new, Collectors.toList()));
@@ -156,9 +151,9 @@ public final class SignalStore {
     }
 
     /**
-     * Takes a sample that arrived now.
+     * Ingests a sample that has just arrived.
      *
-     * @param credential the namespace and application under whose credential it came
+     * @param credential the namespace and application of the sender's credential
      */
     public SampleOutcome offer(String credential, Sample sample, long nowMillis) {
         SampleOutcome admission = admit(credential, sample, nowMillis);
@@ -313,7 +308,7 @@ public final class SignalStore {
         return false;
     }
 
-    /** Ends all series of an instance that is no longer connected: its levels are no longer true. */
+    /** Ends all series of a disconnected instance, because its gauge values are no longer valid. */
     public void disconnected(String instance, long nowMillis) {
         reporting.interrupt(instance);
         for (NavigableMap<SeriesId, Series> byId : kept.values())
@@ -321,7 +316,7 @@ public final class SignalStore {
                 if (series.id.instance().equals(instance)) series.end(steps.at(nowMillis));
     }
 
-    /** The kept series that a selector means, in their order. */
+    /** Returns the stored series that a selector matches, sorted by id. */
     List<Series> select(Selector selector, ConnectedInstances fleet) {
         return stream(selector, fleet, each -> true).toList();
     }
@@ -355,7 +350,7 @@ public final class SignalStore {
         });
     }
 
-    /** Whether any series of a metric is kept, whatever its labels. */
+    /** Returns whether any series of a metric is stored, whatever its labels. */
     boolean hasSeriesOf(String metric) {
         NavigableMap<SeriesId, Series> byId = kept.get(metric);
         return byId != null && !byId.isEmpty();
@@ -369,14 +364,14 @@ public final class SignalStore {
         return new SentMetrics(series, requests);
     }
 
-    /** Whether a metric arrived within the last hour that nothing asked for then. */
+    /** Returns whether the metric arrived within the last hour while no selector matched it. */
     boolean isDiscovered(String metric, long nowMillis) {
         for (Discovered each : discovered.values())
             if (each.series().metric().equals(metric) && each.atMillis() >= nowMillis - DISCOVERY_MILLIS) return true;
         return false;
     }
 
-    /** The series that nothing asks for, by name; of the last hour. */
+    /** Returns the series of the last hour that no selector matches, sorted by name. */
     public List<Discovered> discovered(long nowMillis) {
         List<Discovered> recent = new ArrayList<>();
         for (Discovered each : discovered.values())
@@ -384,7 +379,7 @@ public final class SignalStore {
         return recent;
     }
 
-    /** Every kept series, by name. */
+    /** Returns all series with history, sorted by name. */
     public List<Kept> kept() {
         List<Kept> all = new ArrayList<>();
         for (NavigableMap<SeriesId, Series> byId : kept.values())
@@ -397,12 +392,12 @@ public final class SignalStore {
         return series instanceof CounterSeries ? Kind.EVENTS : Kind.DISTRIBUTION;
     }
 
-    /** How many samples met each fate since the store began. */
+    /** Returns the number of samples with each outcome since the store was created. */
     public Map<SampleOutcome, Long> admissions() {
         return new EnumMap<>(admissions);
     }
 
-    /** How many series are kept. */
+    /** Returns the number of series with history. */
     public int seriesCount() {
         return keptCount;
     }
@@ -419,7 +414,7 @@ public final class SignalStore {
         discoveredBytesMax = discoveredMax;
     }
 
-    /** Forgets expired series that nothing asks for, and estimates the memory again. */
+    /** Removes the expired series that no selector matches, and estimates the memory again. */
     public void measure(long nowMillis) {
         reporting.expire(steps.at(nowMillis));
         discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);
@@ -434,8 +429,8 @@ public final class SignalStore {
     }
 
     /**
-     * Frees memory towards {@code bytesMax} in one way. The series that nothing asks for go first, then those that were silent the
-     * longest.
+     * Frees memory towards {@code bytesMax} with one kind of eviction. The series that no selector matches go first,
+     * then those whose last sample is oldest.
      */
     public void shrinkTo(long bytesMax, Eviction eviction, long nowMillis) {
         if (bytes <= bytesMax) return;
@@ -486,7 +481,7 @@ public final class SignalStore {
         if (id.labels().size() > limits.labelsMax() || tooLong(id.metric()) || tooLong(id.instance())) return false;
         for (Map.Entry<String, String> label : id.labels().entrySet()) {
             if (tooLong(label.getKey()) || tooLong(label.getValue())) return false;
-            // What only the centre knows cannot be claimed by a sender.
+            // Only the server may set these labels.
             if (label.getKey().equals("cohort") || label.getKey().equals("instance")) return false;
         }
         return true;

@@ -1,17 +1,16 @@
 package dev.attune.tuning.statistic;
 
 /**
- * How much a point resembles the one before it: {@code y(t) - mean = phi (y(t-1) - mean) + e(t)}. Detectors that expect
- * independent points get the standardised {@code e}.
+ * A first-order autoregressive model: {@code y(t) - mean = phi (y(t-1) - mean) + e(t)}. Detectors that expect
+ * independent points are given the standardized residuals {@code e}.
  *
- * @param mean the level
- * @param phi the resemblance, 0..0.95
+ * @param phi the lag-1 autocorrelation, 0..0.95
  * @param sigma the standard deviation of {@code e}
  */
 public record Ar1(double mean, double phi, double sigma) {
     private static final double PHI_MAX = 0.95;
 
-    /** Fits to at least three points. */
+    /** Fits the model. Needs at least three points. */
     public static Ar1 fit(double[] points) {
         double mean = Moments.mean(points);
         double crossed = 0;
@@ -30,7 +29,7 @@ public record Ar1(double mean, double phi, double sigma) {
         return new Ar1(mean, phi, Math.max(sigma, 1e-9 * Math.max(1, Math.abs(mean))));
     }
 
-    /** The standardised surprises of {@code points} that follow {@code before}. */
+    /** Returns the standardized residuals of {@code points}, given the point that precedes them. */
     public double[] surprises(double before, double[] points) {
         double[] surprises = new double[points.length];
         double previous = before;

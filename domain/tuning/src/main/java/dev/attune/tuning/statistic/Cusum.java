@@ -9,10 +9,10 @@ package dev.attune.tuning.statistic;
  * @param h the threshold, in standard deviations
  */
 public record Cusum(double k, double h) {
-    /** About 12,000 independent points between false alarms, 17 until a shift of one standard deviation is found. */
+    /** Raises a false alarm about every 12,000 independent points, and detects a one-sigma shift after about 17. */
     public static final Cusum STANDARD = new Cusum(0.5, 8);
 
-    /** The index of the first point at which an upward shift is found; -1 without one. */
+    /** Returns the index of the first point at which an upward shift is detected; -1 if there is none. */
     public int firstAlarm(double[] standardised) {
         double sum = 0;
         for (int t = 0; t < standardised.length; t++) {

@@ -18,7 +18,7 @@ public final class GroupShift {
     /**
      * Tests whether {@code group} is worse than {@code other}.
      *
-     * @param group the points of each instance, larger being worse; not a number where a point is unknown
+     * @param group the points of each instance, larger being worse; NaN for an unknown point
      * @param spreadMin the standard deviation by which instances are assumed to differ at least
      * @param allowed how much worse is still allowed
      * @param alpha the probability of a false alarm over all checks, 0..1

@@ -3,14 +3,13 @@ package dev.attune.tuning.statistic;
 import java.util.Arrays;
 
 /**
- * The line through points with the least squared vertical distance.
+ * A line fitted by ordinary least squares.
  *
- * @param slope of the line
- * @param intercept where it meets x = 0
+ * @param intercept the value at x = 0
  * @param r2 the explained share of the variance, 0..1
  */
 public record LeastSquares(double slope, double intercept, double r2) {
-    /** Fits; all of x must not be the same. */
+    /** Fits a line. Needs at least two different values of x. */
     public static LeastSquares fit(double[] x, double[] y) {
         if (x.length != y.length || x.length < 2)
             throw new IllegalArgumentException("points: " + x.length + ", " + y.length + " (expected: equal, >= 2)");

@@ -9,14 +9,14 @@ public final class Moments {
 
     private Moments() {}
 
-    /** The mean; not a number of nothing. */
+    /** Returns the mean; NaN for an empty array. */
     public static double mean(double[] values) {
         double sum = 0;
         for (double value : values) sum += value;
         return sum / values.length;
     }
 
-    /** The unbiased variance; 0 of fewer than two values. */
+    /** Returns the unbiased variance; 0 for fewer than two values. */
     public static double variance(double[] values) {
         if (values.length < 2) return 0;
         double mean = mean(values);
@@ -29,12 +29,12 @@ public final class Moments {
         return StrictMath.sqrt(variance(values));
     }
 
-    /** The middle value; the mean of the two middle ones of an even number; not a number of nothing. */
+    /** Returns the median, which is the mean of the two middle values for an even count; NaN for an empty array. */
     public static double median(double[] values) {
         return quantile(values, 0.5);
     }
 
-    /** The {@code q}-quantile, linear between neighbours (Hyndman and Fan, type 7); not a number of nothing. */
+    /** Returns the linearly interpolated {@code q}-quantile (Hyndman and Fan, type 7); NaN for an empty array. */
     public static double quantile(double[] values, double q) {
         if (!(q >= 0 && q <= 1)) throw new IllegalArgumentException("q: " + q + " (expected: 0..1)");
         if (values.length == 0) return Double.NaN;

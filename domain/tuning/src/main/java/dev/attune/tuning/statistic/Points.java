@@ -3,21 +3,21 @@ package dev.attune.tuning.statistic;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
-/** Series of points of several instances, made comparable. */
+/** Operations that make the time series of several instances comparable. NaN marks an unknown point. */
 public final class Points {
     private static final double FAR = 6;
 
-    /** Standard deviations in a median absolute deviation of the normal distribution. */
+    /** The ratio of the standard deviation to the median absolute deviation for normal data. */
     private static final double NORMAL_PER_MAD = 1.4826;
 
     private Points() {}
 
-    /** Without those that are not a number. */
+    /** Returns the points that are not NaN. */
     public static double[] known(double[] points) {
         return DoubleStream.of(points).filter(each -> !Double.isNaN(each)).toArray();
     }
 
-    /** Natural logarithms; not a number of what is not positive. */
+    /** Returns the natural logarithms; NaN for a point that is not positive. */
     public static double[] logarithms(double[] points) {
         return DoubleStream.of(points)
                 .map(each -> each > 0 ? StrictMath.log(each) : Double.NaN)
@@ -25,11 +25,11 @@ public final class Points {
     }
 
     /**
-     * The mean over instances at each point of time, each instance measured from its own mean before the change; so
-     * instances may differ, and one that is silent for a while does not move the mean.
+     * Returns the mean over instances at each time, after subtracting each instance's own mean before the change.
+     * Instances may therefore have different levels, and a gap in one of them does not move the mean.
      *
-     * @param before per instance, its points before the change
-     * @param points per instance in the same order, the points to average
+     * @param before each instance's points before the change
+     * @param points each instance's points to average, in the same order
      */
     public static double[] centredMean(List<double[]> before, List<double[]> points) {
         if (before.size() != points.size())
@@ -52,13 +52,13 @@ public final class Points {
     }
 
     /**
-     * The points, with those that lie far from the others brought nearer: none is further from the median of the points
-     * before, or of themselves, than six times the usual deviation before, or than {@code nearest} when that is more. So one
-     * pause of one instance neither looks like a change nor hides one, while a change of most points stays what it is.
+     * Clamps outliers. No result is further from the median of {@code before} or of {@code points} than six robust
+     * standard deviations of {@code before}, or than {@code nearest} if that is larger. A single pause of one instance
+     * then neither looks like a change nor hides one, while a shift of most points is preserved.
      *
      * @param before the points before the change
-     * @param points those to be bounded
-     * @param nearest what is never too far
+     * @param points the points to clamp
+     * @param nearest the distance up to which a point is never clamped
      */
     public static double[] bounded(double[] before, double[] points, double nearest) {
         double[] usual = known(before);
@@ -73,7 +73,7 @@ public final class Points {
                 .toArray();
     }
 
-    /** Point by point, {@code a - b}, as long as both are. */
+    /** Returns {@code a - b} element by element, up to the length of the shorter array. */
     public static double[] difference(double[] a, double[] b) {
         double[] difference = new double[Math.min(a.length, b.length)];
         for (int t = 0; t < difference.length; t++) difference[t] = a[t] - b[t];

@@ -4,22 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is usual at this time of day: median and median absolute deviation of the same ten minutes on up to fourteen
- * days before, of weekdays or weekends alone when two full weeks are known.
+ * The usual value at a time of day: the median and the median absolute deviation of the same ten minutes on up to
+ * fourteen previous days. With two full weeks of data, weekdays and weekends are treated separately.
  *
- * @param median what is usual
- * @param deviation how far usual values are from it, comparable with a standard deviation
- * @param days how many days this rests on
+ * @param deviation the median absolute deviation, scaled to be comparable with a standard deviation
+ * @param days the number of days that were used
  */
 public record SeasonalBaseline(double median, double deviation, int days) {
-    /** Days looked at. */
+    /** The number of previous days that are considered. */
     public static final int DAYS = 14;
 
     /**
-     * The baseline on {@code day}.
+     * Returns the baseline for a day.
      *
      * @param day days since the epoch, UTC
-     * @param before the value of each day before, the nearest first; not a number where there is none
+     * @param before the value on each previous day, newest first; NaN for a day without one
      */
     public static SeasonalBaseline of(long day, double[] before) {
         List<Double> all = new ArrayList<>();
@@ -35,7 +34,7 @@ public record SeasonalBaseline(double median, double deviation, int days) {
                 Moments.median(values), Moments.MAD_TO_SIGMA * Moments.medianAbsoluteDeviation(values), values.length);
     }
 
-    /** How many usual deviations {@code value} lies above the median; not a number when nothing is known. */
+    /** Returns by how many deviations {@code value} exceeds the median; NaN with fewer than two days of data. */
     public double score(double value) {
         if (days < 2) return Double.NaN;
         return (value - median) / Math.max(deviation, 1e-9 * Math.max(1, Math.abs(median)));

@@ -3,32 +3,32 @@ package dev.attune.tuning.statistic;
 import org.hipparchus.special.Beta;
 
 /**
- * Whether events come more often in one group than allowed, exact and looked at as often as one likes: given how many
- * there were in all, those of the group are binomial; its share is tested against the greatest allowed one with a Beta
- * mixture over larger shares (Robbins 1970).
+ * Tests whether events are more frequent in one group than allowed. The test is exact, and may be repeated at any time.
+ * Given the total number of events, the group's count is binomial. Its share is tested against the largest allowed
+ * share, with a Beta mixture over larger shares (Robbins 1970).
  *
  * <pre>
- *   rho  = (1 + margin) E_C / ((1 + margin) E_C + E_B)
- *   ln L = lnB(a + S_C, b + S_B) - lnB(a, b) + ln(1 - I_rho(a + S_C, b + S_B)) - ln(1 - I_rho(a, b))
- *          - S_C ln rho - S_B ln(1 - rho)              a = 8 min(0.95, 1.5 rho), b = 8 - a
+ * rho  = (1 + margin) E_C / ((1 + margin) E_C + E_B)
+ * ln L = lnB(a + S_C, b + S_B) - lnB(a, b) + ln(1 - I_rho(a + S_C, b + S_B)) - ln(1 - I_rho(a, b))
+ *        - S_C ln rho - S_B ln(1 - rho)              a = 8 min(0.95, 1.5 rho), b = 8 - a
  * </pre>
  *
- * <p>Events in bursts are counted as one per burst: counts are divided by their {@link #dispersion}.
+ * <p>Counts are divided by their {@link #dispersion}, so that a burst counts as one event.
  *
- * @param logLikelihoodRatio evidence for a rate beyond what is allowed, of this stage and those before
- * @param rateRatio the group's rate over the other's; not a number while neither had events
- * @param regression whether the evidence suffices
+ * @param logLikelihoodRatio the evidence for a rate above the allowed one, from this stage and earlier ones
+ * @param rateRatio the group's rate divided by the other's; NaN if neither had events
+ * @param regression whether the evidence is sufficient
  */
 public record SequentialCounts(double logLikelihoodRatio, double rateRatio, boolean regression) {
     /**
-     * Tests.
+     * Runs the test.
      *
-     * @param group events and exposure (requests, or instance seconds) of the group
-     * @param other those of the other
-     * @param margin how much higher the group's rate may be, 0.5 for half as much again
-     * @param dispersion of the counts before the change, at least 1
-     * @param earlier the evidence of earlier stages, 0 at first
-     * @param alpha the probability of a false alarm over all looks, 0..1
+     * @param group the events and the exposure (requests, or instance seconds) of the tested group
+     * @param other those of the control group
+     * @param margin how much higher the group's rate may be, such as 0.5 for 50%
+     * @param dispersion the dispersion of the counts before the change, at least 1
+     * @param earlier the evidence of earlier stages; 0 in the first
+     * @param alpha the probability of a false alarm over all checks, 0..1
      */
     public static SequentialCounts test(
             Count group, Count other, double margin, double dispersion, double earlier, double alpha) {
@@ -50,10 +50,10 @@ public record SequentialCounts(double logLikelihoodRatio, double rateRatio, bool
     }
 
     /**
-     * Events of a group.
+     * The events of a group.
      *
      * @param events at least 0
-     * @param exposure what they are counted over
+     * @param exposure the number of requests or seconds in which they occurred
      */
     public record Count(double events, double exposure) {
         public Count {
@@ -62,14 +62,14 @@ public record SequentialCounts(double logLikelihoodRatio, double rateRatio, bool
         }
     }
 
-    /** How much more than Poisson counts vary: variance over mean of the counts of equal times, at least 1. */
+    /** Returns the overdispersion of counts from equal periods: their variance divided by their mean, at least 1. */
     public static double dispersion(double[] counts) {
         double mean = Moments.mean(counts);
         if (counts.length < 2 || mean <= 0) return 1;
         return Math.max(1, Moments.variance(counts) / mean);
     }
 
-    /** The logarithm of {@code P(X > rho)}, {@code X} of Beta(a, b). */
+    /** Returns the logarithm of {@code P(X > rho)} for {@code X} distributed as Beta(a, b). */
     private static double logUpperTail(double rho, double a, double b) {
         return LogBeta.logRegularized(1 - rho, b, a);
     }

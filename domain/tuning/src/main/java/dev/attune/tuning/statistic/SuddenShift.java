@@ -1,35 +1,35 @@
 package dev.attune.tuning.statistic;
 
 /**
- * Whether one group shifted against another in one moment, by more than is allowed: the same question as {@link
- * SequentialShift}, asked of what each point adds to the one before it. Where instances drift, the last point before the
- * change foretells the first one after it much better than their mean does, so a sudden shift stands out sooner: in the
- * first surprise whole, and in each later one by what the drift would have taken back.
+ * Tests whether one group shifted abruptly against another by more than is allowed. This is the hypothesis of
+ * {@link SequentialShift}, tested on what each point adds to the previous one. When instances drift, the last point
+ * before the change predicts the next one much better than the mean does, so a sudden shift is detected earlier. It
+ * appears fully in the first residual, and in later ones to the extent that the drift would have reverted it.
  *
- * <p>Generalised least squares of a step on an autocorrelated series (Prais and Winsten 1954), by the mixture of {@link
- * SequentialShift}; {@code phi} and the surprises' variance come from the points before:
+ * <p>The step is estimated by generalized least squares on an autocorrelated series (Prais and Winsten 1954), and
+ * tested with the mixture of {@link SequentialShift}. {@code phi} and the residual variance come from the points before
+ * the change:
  *
  * <pre>
- *   u(t) = y(t) - mu0 - phi^g (y(s) - mu0)       g points after the known point s before it
- *   u(t) = step * x(t) + noise                   x = 1 for the first after the change, else 1 - phi^g
- *   variance of the noise: sigma^2 (1 - phi^2g) / (1 - phi^2)
+ * u(t) = y(t) - mu0 - phi^g (y(s) - mu0)       s is the previous known point, g points earlier
+ * u(t) = step * x(t) + noise                   x = 1 for the first point after the change, else 1 - phi^g
+ * variance of the noise: sigma^2 (1 - phi^2g) / (1 - phi^2)
  * </pre>
  *
- * <p>It says nothing for a good change: one that comes bit by bit looks smaller than it is. Most points after the change
- * must show the shift too, so that the first one alone proves nothing.
+ * <p>The test cannot show that a change is harmless, because it underestimates a gradual shift. Most points after the
+ * change must also show the shift, so the first one alone proves nothing.
  */
 public final class SuddenShift {
     private SuddenShift() {}
 
     /**
-     * Tests.
+     * Runs the test.
      *
-     * @param before differences before the change, larger being worse; not a number where one is unknown
-     * @param after differences after it, likewise
-     * @param gap how far the first point after the change is from the last before it, in points; 1 when they follow each
-     *     other
-     * @param allowed how much worse is still allowed
-     * @param alpha the probability of a false alarm over all looks, 0..1
+     * @param before the differences before the change, larger being worse; NaN for an unknown point
+     * @param after the differences after the change; NaN for an unknown point
+     * @param gap the distance in points from the last point before the change to the first after it; 1 if adjacent
+     * @param allowed the largest acceptable shift
+     * @param alpha the probability of a false alarm over all checks, 0..1
      */
     public static SequentialShift test(double[] before, double[] after, double gap, double allowed, double alpha) {
         double[] pre = Points.known(before);

@@ -7,9 +7,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Turns log lines into signals: lines by level, lines by template, and error templates that are new. Counts until they are
- * taken, once a step, so that a line costs no sample of its own. Above a budget of lines per second only a share is mined
- * for templates, and their counts are scaled up; levels are always counted whole. One thread.
+ * Derives metrics from log lines: lines by level, lines by template, and new error templates. The counts accumulate
+ * until they are collected once per step, so a line needs no sample of its own. Above a limit of lines per second, only
+ * a share of the lines is matched to templates, and their counts are scaled up. The counts by level are always exact.
+ * Not thread-safe.
  */
 public final class LogSignals {
     private static final int LINES_PER_SECOND = 2_000;
@@ -27,14 +28,14 @@ public final class LogSignals {
     }
 
     /**
-     * What became of a line.
+     * The result of adding a line.
      *
-     * @param template its template's id; empty when the line was only counted
-     * @param isNew whether it is the first of its template
+     * @param template the id of its template; empty if the line was only counted
+     * @param isNew whether it is the first line of its template
      */
     public record Mined(String template, boolean isNew) {}
 
-    /** Takes a line that came now. */
+    /** Counts a line that has just arrived. */
     public Mined add(String instance, String level, String text, long nowMillis) {
         levels.computeIfAbsent(instance, each -> new TreeMap<>()).merge(level, 1L, Long::sum);
         long now = Math.floorDiv(nowMillis, 1_000L);
@@ -64,7 +65,7 @@ public final class LogSignals {
                 samples.accept(increase("log_template_total", instance, Map.of("id", id), count, nowMillis))));
         fresh.forEach((instance, count) ->
                 samples.accept(increase("log_new_error_templates", instance, Map.of(), (double) count, nowMillis)));
-        // A known series goes on with 0: silence of a log is an answer, not a gap.
+        // A known series continues with 0, because a quiet log is a valid result and not a gap.
         levels.values().forEach(counts -> counts.replaceAll((level, count) -> 0L));
         levels.keySet().forEach(instance -> fresh.put(instance, 0L));
         for (Map<String, Double> counts : byTemplate.values()) {
@@ -78,14 +79,14 @@ public final class LogSignals {
         byTemplate.clear();
     }
 
-    /** An instance has left: its series end. */
+    /** Drops the counters of an instance that has left, which ends its series. */
     public void forget(String instance) {
         levels.remove(instance);
         byTemplate.remove(instance);
         fresh.remove(instance);
     }
 
-    /** How many lines were counted by level only. */
+    /** Returns how many lines were counted only by level. */
     public long notMined() {
         return notMined;
     }

@@ -5,16 +5,16 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What lines have in common.
+ * The common pattern of similar log lines.
  *
- * @param id a hash of the words at its first line and of the application; stays while the template becomes more general
- * @param tokens its words; {@value #ANY} where lines differ
- * @param firstMillis when its first line came
- * @param lines how many there were
+ * @param id a hash of the application and the tokens of the first line; stays the same as the template is generalized
+ * @param tokens the words, with {@value #ANY} where lines differ
+ * @param firstMillis when the first line arrived
+ * @param lines the number of matching lines
  * @param examples at most three masked lines
  */
 public record LogTemplate(String id, List<String> tokens, long firstMillis, long lines, List<String> examples) {
-    /** Stands for any word. */
+    /** The wildcard token. */
     public static final String ANY = "<*>";
 
     private static final int EXAMPLES = 3;
@@ -24,7 +24,7 @@ public record LogTemplate(String id, List<String> tokens, long firstMillis, long
         examples = List.copyOf(examples);
     }
 
-    /** The share of words that are the same, of a line as long. */
+    /** Returns the share of equal tokens. The line must have as many tokens as the template. */
     double similarity(List<String> line) {
         int same = 0;
         for (int i = 0; i < tokens.size(); i++) if (tokens.get(i).equals(line.get(i))) same++;
@@ -35,7 +35,7 @@ public record LogTemplate(String id, List<String> tokens, long firstMillis, long
         return Collections.frequency(tokens, ANY);
     }
 
-    /** With one more line: words that differ become general, the id stays. */
+    /** Returns the template with one more line. Tokens that differ become wildcards, and the id stays the same. */
     LogTemplate with(List<String> line) {
         List<String> merged = new ArrayList<>(tokens);
         for (int i = 0; i < merged.size(); i++) if (!merged.get(i).equals(line.get(i))) merged.set(i, ANY);
@@ -48,7 +48,6 @@ public record LogTemplate(String id, List<String> tokens, long firstMillis, long
         return new LogTemplate(id, merged, firstMillis, lines + 1, more);
     }
 
-    /** As people read it. */
     public String text() {
         return String.join(" ", tokens);
     }

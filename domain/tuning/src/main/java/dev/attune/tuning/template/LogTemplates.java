@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the templates of an application's log lines as they come: a tree of fixed depth over the number of words and
- * the first of them leads to few candidates, the most similar one takes the line (Drain: He, Zhu, Zheng, Lyu, ICWS
- * 2017). Lines are masked first, and no raw one is kept.
+ * Extracts templates from an application's log lines as they arrive (Drain: He, Zhu, Zheng, Lyu, ICWS 2017). A tree of
+ * fixed depth, keyed by the number of tokens and the first tokens, selects a few candidates. The line is added to the
+ * most similar one. Lines are masked first, and raw lines are never stored.
  *
- * <p>At most {@link #TEMPLATES_MAX} templates; the one that was not seen for longest makes room. One thread.
+ * <p>Holds at most {@link #TEMPLATES_MAX} templates, and evicts the least recently seen. Not thread-safe.
  */
 public final class LogTemplates {
-    /** Templates of one application. */
+    /** The maximum number of templates per application. */
     public static final int TEMPLATES_MAX = 1_024;
 
     private static final int DEPTH = 4;
@@ -67,7 +67,7 @@ public final class LogTemplates {
         }
     }
 
-    /** The template of a line, which counts as one more of it. */
+    /** Adds a line to its template, and returns the template. */
     public LogTemplate add(String line, long nowMillis) {
         String trace = StackTrace.fingerprint(line);
         List<String> tokens = trace.isEmpty() ? Masking.tokens(line) : List.of(trace.split(" ", -1));
@@ -77,12 +77,12 @@ public final class LogTemplates {
         bytes -= leaf.template.estimateBytes();
         leaf.template = leaf.template.with(tokens);
         bytes += leaf.template.estimateBytes();
-        // Moves it behind all others.
+        // Marks it as the most recently seen.
         byId.put(leaf.template.id(), leaf);
         return leaf.template;
     }
 
-    /** The template with this id; null when there is none or it made room. */
+    /** Returns the template with this id; null if it is unknown or was evicted. */
     public @Nullable LogTemplate find(String id) {
         for (Leaf leaf : byId.values()) if (leaf.template.id().equals(id)) return leaf.template;
         return null;
@@ -97,7 +97,7 @@ public final class LogTemplates {
                 .collect(Collectors.toSet());
     }
 
-    /** All templates, the least recently seen first. */
+    /** Returns all templates, the least recently seen first. */
     public List<LogTemplate> all() {
         return byId.values().stream().map(leaf -> leaf.template).toList();
     }
@@ -134,7 +134,7 @@ public final class LogTemplates {
         return best;
     }
 
-    /** Traces are alike only when they are the same. */
+    /** Stack traces share a template only if their fingerprints are equal. */
     private static @Nullable Leaf same(Branch branch, List<String> tokens) {
         for (Leaf leaf : branch.leaves) if (leaf.template.tokens().equals(tokens)) return leaf;
         return null;

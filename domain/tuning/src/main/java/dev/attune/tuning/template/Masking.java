@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes out of a line what differs each time, and with it what may be secret or personal: identifiers, addresses, times,
- * numbers, quoted texts, paths. Runs in time linear in the line, whatever it holds.
+ * Masks the variable parts of a log line, which may also be secret or personal: identifiers, addresses, times, numbers,
+ * quoted strings and paths. Runs in linear time for any input.
  */
 final class Masking {
-    /** A line's first characters; what follows is not looked at. */
+    /** Longer lines are truncated to this many characters. */
     static final int LENGTH_MAX = 2_000;
 
     static final int TOKENS_MAX = 100;
 
     private record Rule(Pattern pattern, String mask) {}
 
-    // The order matters: what holds others comes first.
+    // The order matters: a pattern that can contain others comes first.
     private static final List<Rule> RULES = List.of(
             rule("\"[^\"]*\"|'[^']*'", "<quoted>"),
             rule("[A-Za-z0-9._%+-]+@[A-Za-z0-9.-]+\\.[A-Za-z]{2,}", "<email>"),
@@ -33,7 +33,7 @@ final class Masking {
         return new Rule(Pattern.compile(pattern), mask);
     }
 
-    /** The line's words, masked. */
+    /** Returns the masked tokens of a line. */
     static List<String> tokens(String line) {
         String masked = line.length() > LENGTH_MAX ? line.substring(0, LENGTH_MAX) : line;
         for (Rule rule : RULES) masked = rule.pattern().matcher(masked).replaceAll(rule.mask());

@@ -8,20 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Watches error templates during a stage: which of them were not known before it, and on which side they come. One
- * thread.
- */
+/** Tracks the error templates that are new in a rollout stage, and on which side they occur. Not thread-safe. */
 public final class NewErrors {
-    /** New templates watched at most; more of them would say nothing more. */
+    /** The maximum number of tracked templates. More would add no information. */
     public static final int WATCHED_MAX = 200;
 
     private final TreeSet<String> known;
     private final Map<String, Seen> seen = new TreeMap<>();
 
-    /**
-     * @param known the ids of all templates at the stage's begin
-     */
+    /** @param known the ids of all templates at the start of the stage */
     public NewErrors(List<String> known) {
         this.known = new TreeSet<>(known);
     }
@@ -33,7 +28,7 @@ public final class NewErrors {
         final TreeSet<Long> canaryMinutes = new TreeSet<>();
     }
 
-    /** Counts an error line; not of who is on neither side, as that may have had the release in an earlier stage. */
+    /** Counts an error line. Ignores instances on neither side, which may have got the release in an earlier stage. */
     public void add(String template, String instance, ComparisonSide cohort, long nowMillis) {
         if (cohort == ComparisonSide.OTHER || known.contains(template)) return;
         if (!seen.containsKey(template) && seen.size() >= WATCHED_MAX) return;
@@ -47,7 +42,7 @@ public final class NewErrors {
         each.canaryMinutes.add(Math.floorDiv(nowMillis, 60_000L));
     }
 
-    /** What was seen so far, by template. */
+    /** Returns the counts so far, by template. */
     public List<NewError> evidence() {
         List<NewError> evidence = new ArrayList<>();
         seen.forEach((template, each) -> evidence.add(new NewError(

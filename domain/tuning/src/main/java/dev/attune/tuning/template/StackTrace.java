@@ -3,7 +3,7 @@ package dev.attune.tuning.template;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 
-/** Where an exception came from, without line numbers: its class and the first five frames. */
+/** Computes the fingerprint of a stack trace: the exception class and the first five frames, without line numbers. */
 final class StackTrace {
     private static final int FRAMES = 5;
     private static final int LENGTH_MAX = 16 << 10;
@@ -13,7 +13,7 @@ final class StackTrace {
 
     private StackTrace() {}
 
-    /** The fingerprint of a trace within a line's text; empty when there is none. */
+    /** Returns the fingerprint of the stack trace in a log line; empty if there is none. */
     static String fingerprint(String text) {
         String bounded = text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) : text;
         Matcher frame = FRAME.matcher(bounded);

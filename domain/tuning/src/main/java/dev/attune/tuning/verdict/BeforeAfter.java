@@ -5,21 +5,21 @@ import dev.attune.tuning.statistic.Cusum;
 import dev.attune.tuning.statistic.Points;
 
 /**
- * Verifies a change that all instances got at once: nothing can be compared with, so the metric is compared with its
- * own last hour, each point of a minute or more against what the one before it let expect. Not controlled: anything
- * else that happened at the time is blamed on the change, and a report must say so.
+ * Verifies a change that all instances got at once. There is no control group, so the metric is compared with its own
+ * previous hour: each point, of a minute or more, with the value that its predecessor predicts. Anything else that
+ * happened at the same time is attributed to the change, and reports must say so.
  */
 public final class BeforeAfter {
-    /** Points before the change that are needed. */
+    /** The minimum number of points before the change. */
     public static final int POINTS_MIN = 10;
 
     private BeforeAfter() {}
 
     /**
-     * Judges.
+     * Returns the verdict of a guard.
      *
-     * @param before means of a minute each, oldest first, of about an hour
-     * @param after those since the change
+     * @param before the one-minute means of about an hour, oldest first
+     * @param after the means since the change
      */
     public static GuardVerdict judge(Guard guard, double[] before, double[] after) {
         double[] known = Points.known(before);

@@ -3,15 +3,15 @@ package dev.attune.tuning.verdict;
 /**
  * A metric that must not get worse.
  *
- * @param name as in the policy
- * @param scale how its values compare
+ * @param name the name in the policy
+ * @param scale how its values are compared
  * @param worse the direction that is worse
- * @param margin how much worse is allowed: a share (0.05 for 5 %), of plain values the distance itself
- * @param critical whether it alone may roll a change back, and must be known before the change goes on
- * @param limit what it must not pass on the canaries at all; not a number for none
+ * @param margin how much worse the metric may get: a share such as 0.05 for 5%, or a difference on the plain scale
+ * @param critical whether this guard alone can roll a change back, and must have data before the change proceeds
+ * @param limit the absolute limit for the canaries; NaN for none
  */
 public record Guard(String name, Scale scale, Worse worse, double margin, boolean critical, double limit) {
-    /** How values compare. */
+    /** How values are compared. */
     public enum Scale {
         /** By ratio: latencies, sizes, loads. */
         RATIO,
@@ -41,17 +41,17 @@ public record Guard(String name, Scale scale, Worse worse, double margin, boolea
             throw new IllegalArgumentException("margin: " + margin + " (expected: 0..10)");
     }
 
-    /** A critical guard by ratio without an absolute limit. */
+    /** Returns a critical guard that compares by ratio and has no absolute limit. */
     public static Guard critical(String name, Worse worse, double margin) {
         return new Guard(name, Scale.RATIO, worse, margin, true, Double.NaN);
     }
 
-    /** The shift that is still allowed, on the scale on which points are compared. */
+    /** Returns the allowed shift, on the scale on which points are compared. */
     double allowed() {
         return scale == Scale.RATIO ? StrictMath.log(1 + margin) : margin;
     }
 
-    /** Whether a value is past the absolute limit. */
+    /** Returns whether a value is past the absolute limit. */
     public boolean breaks(double value) {
         return worse == Worse.UP ? value > limit : value < limit;
     }

@@ -3,18 +3,17 @@ package dev.attune.tuning.verdict;
 import dev.attune.tuning.statistic.SequentialCounts.Count;
 import java.util.List;
 
-/** What was measured for one guard in a stage. */
+/** The measurements of one guard in a stage. */
 public sealed interface GuardEvidence {
     Guard guard();
 
-    /** Whether enough of the window was observed, on both sides. */
+    /** Returns whether enough of the window was observed on both sides. */
     boolean covered();
 
     /**
-     * Levels of each instance at each point of time, not a number where one is unknown. Instances stand in the same order
-     * before and after.
+     * The value of each instance at each time; NaN if unknown. The instances have the same order before and after.
      *
-     * @param gap how far the first point after the change is from the last before it, in points; at least 1
+     * @param gap the distance in points from the last point before the change to the first after it; at least 1
      */
     record Levels(
             Guard guard,
@@ -35,9 +34,9 @@ public sealed interface GuardEvidence {
     }
 
     /**
-     * Events since the stage began.
+     * The events since the stage began.
      *
-     * @param dispersion of the counts per minute before the change
+     * @param dispersion the dispersion of the counts per minute before the change
      * @param earlier the evidence of earlier stages
      */
     record Counts(Guard guard, boolean covered, Count canary, Count baseline, double dispersion, double earlier)

@@ -1,17 +1,16 @@
 package dev.attune.tuning.verdict;
 
 /**
- * What one guard says: a tile of the rollout's page.
+ * The result of one guard, shown as a tile on the rollout's page.
  *
- * @param guard its name
- * @param verdict what it says
- * @param change the relative change on the canaries, 0.1 for 10 % more; of plain values the difference; not a number
- *     while unknown
- * @param lower the change's lower bound, valid at any time; not a number for counts
+ * @param guard the guard's name
+ * @param change the relative change on the canaries, such as 0.1 for 10% more, or the difference on the plain scale;
+ *     NaN if unknown
+ * @param lower the change's lower confidence bound, valid at any time; NaN for counts
  * @param upper its upper bound
- * @param evidence the logarithm of the likelihood ratio for a change beyond the margin
- * @param points how many points it rests on
- * @param reason in words
+ * @param evidence the log likelihood ratio for a change beyond the margin
+ * @param points the number of points on which the result is based
+ * @param reason the explanation for users
  */
 public record GuardVerdict(
         String guard,

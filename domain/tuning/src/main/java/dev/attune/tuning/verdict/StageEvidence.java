@@ -3,13 +3,13 @@ package dev.attune.tuning.verdict;
 import java.util.List;
 
 /**
- * What is known about a stage so far.
+ * The evidence for a stage so far.
  *
- * @param guards the metrics
- * @param canaries what became of the instances that have the new release
- * @param newErrors error templates that were first seen since the change
- * @param elapsedMillis since the canaries acknowledged
- * @param changedBeside what else changed within ten minutes, such as a deployment; empty for nothing
+ * @param guards the measurements of each guard
+ * @param canaries the status of the instances that have the new release
+ * @param newErrors the error templates that were first seen after the change
+ * @param elapsedMillis the time since the canaries acknowledged the release
+ * @param changedBeside another change within ten minutes, such as a deployment; empty for none
  */
 public record StageEvidence(
         List<GuardEvidence> guards,
@@ -25,12 +25,12 @@ public record StageEvidence(
     }
 
     /**
-     * The stage's canaries, counted.
+     * The counts of a stage's canaries.
      *
-     * @param planned how many were drawn
+     * @param planned how many were selected
      * @param acknowledged how many applied the release
-     * @param lost how many are disconnected or restarted within a minute after
-     * @param rejected how many refused it
+     * @param lost how many disconnected or restarted within a minute after that
+     * @param rejected how many rejected the release
      */
     public record Canaries(int planned, int acknowledged, int lost, int rejected) {
         public Canaries {
@@ -42,13 +42,13 @@ public record StageEvidence(
     }
 
     /**
-     * A template of error lines that was not known before the change.
+     * An error template that was not known before the change.
      *
      * @param template its id, and its text if that is known
-     * @param canaryLines how often on canaries
-     * @param canaryInstances on how many of them
-     * @param canaryMinutes in how many different minutes
-     * @param baselineLines how often on the others
+     * @param canaryLines the number of lines on canaries
+     * @param canaryInstances the number of canaries that logged it
+     * @param canaryMinutes the number of distinct minutes in which they did
+     * @param baselineLines the number of lines on the baseline group
      */
     public record NewError(
             String template, long canaryLines, int canaryInstances, int canaryMinutes, long baselineLines) {}

@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Judges a stage of a guarded rollout from everything known about it: fast failures first, then every metric, by
- * instance and not by request, so that instances which differ are not taken for a regression. A function of its input;
- * may be asked as often as wished.
+ * Evaluates a stage of a guarded rollout: fast failures first, then every metric. It compares instances rather than
+ * requests, so that normal differences between instances are not mistaken for a regression. A pure function that may be
+ * called any number of times.
  *
- * @param alpha the probability to roll a good change back, over all critical metrics and looks
- * @param timeMillisMin how long a stage is watched before it can pass
- * @param pointsMin how many points are enough when the bounds are still wider than the margin, and nothing speaks for a
- *     regression
+ * @param alpha the probability of rolling back a good change, over all critical metrics and checks
+ * @param timeMillisMin how long a stage is monitored before it can pass
+ * @param pointsMin the number of points with which a guard passes although its confidence bounds still exceed the
+ *     margin, if nothing indicates a regression
  */
 public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
-    /** One good change in a hundred at most; three minutes; twelve points. */
+    /** Rolls back at most 1% of good changes, and needs three minutes and twelve points. */
     public static final StageJudge DEFAULT = new StageJudge(0.01, 180_000, 12);
 
     private static final int NEW_ERROR_LINES = 3;
@@ -35,7 +35,6 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
         if (pointsMin < 1) throw new IllegalArgumentException("pointsMin: " + pointsMin + " (expected: >= 1)");
     }
 
-    /** The verdict. */
     public StageVerdict judge(StageEvidence evidence) {
         String fast = fastFailure(evidence);
         if (!fast.isEmpty()) return new StageVerdict(Verdict.FAST_FAIL, fast, tiles(evidence));
@@ -69,7 +68,7 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
         return new StageVerdict(verdict, reason, tiles);
     }
 
-    /** Test 3: what needs no statistics; empty when there is nothing of it. */
+    /** Returns the reason of a failure that needs no statistical test; empty if there is none. */
     private static String fastFailure(StageEvidence evidence) {
         StageEvidence.Canaries canaries = evidence.canaries();
         if (canaries.rejected() > 0) return canaries.rejected() + " canaries rejected the release";
@@ -87,7 +86,7 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
         return "";
     }
 
-    /** Whether the newest known values of the canaries, on average, are past the guard's absolute limit. */
+    /** Returns a message if the canaries' latest mean value or event rate is past the absolute limit; else empty. */
     private static String broken(GuardEvidence evidence) {
         Guard guard = evidence.guard();
         if (Double.isNaN(guard.limit())) return "";
@@ -114,7 +113,7 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
         long critical = evidence.guards().stream()
                 .filter(each -> each.guard().critical())
                 .count();
-        // Bonferroni: together the critical metrics keep to alpha.
+        // The Bonferroni correction keeps the total false alarm rate of the critical metrics within alpha.
         double each = alpha / Math.max(1, critical);
         List<GuardVerdict> tiles = new ArrayList<>();
         for (GuardEvidence guard : evidence.guards()) {
@@ -150,11 +149,11 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
         double[] after = Points.difference(
                 Points.centredMean(canaryBefore, scaled(guard, levels.canaryAfter())),
                 Points.centredMean(baselineBefore, scaled(guard, levels.baselineAfter())));
-        // The fewest points that a verdict rests on are not worse than the margin because of one of them.
+        // Limits outliers so that one of them cannot push the minimum number of points beyond the margin.
         double nearest = SequentialShift.POINTS_MIN * guard.allowed();
         double[] pre = Points.bounded(before, before, nearest);
         double[] post = Points.bounded(before, after, nearest);
-        // Either test may find it; together they keep to the level.
+        // Either test may detect the shift, so each gets half of the significance level.
         SequentialShift shift = SequentialShift.test(pre, post, guard.allowed(), level / 2);
         SequentialShift sudden = SuddenShift.test(pre, post, levels.gap(), guard.allowed(), level / 2);
         return sudden.regression() && !shift.regression() ? sudden : shift;
@@ -175,7 +174,7 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
             reason = "there is not enough data";
         } else if (shift.upper() >= guard.allowed()
                 && (shift.points() < pointsMin || elapsedMillis < timeMillisMin || shift.shift() > guard.allowed())) {
-            // What looks worse without proof is watched on, and never passed for want of time.
+            // A metric that looks worse without proof stays inconclusive. It never passes just because time runs out.
             verdict = Verdict.INCONCLUSIVE;
             reason = "may be worse than the margin allows";
         }
@@ -188,7 +187,7 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
                 guard.name(), verdict, change, low, high, shift.logLikelihoodRatio(), shift.points(), reason);
     }
 
-    /** On the scale of comparison, larger being worse. */
+    /** Transforms points to the comparison scale, on which larger is worse. */
     private static List<double[]> scaled(Guard guard, List<double[]> points) {
         List<double[]> scaled = new ArrayList<>();
         for (double[] each : points) {

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is thought of a stage.
+ * The result of evaluating a stage.
  *
- * @param verdict the worst of its critical guards, or what stands above them
- * @param reason why, in words
- * @param tiles what each guard says, in the order of the evidence
+ * @param verdict the worst verdict of its critical guards, or a finding about the whole stage that takes precedence
+ * @param reason the explanation for users
+ * @param tiles the result of each guard, in the order of the evidence
  */
 public record StageVerdict(Verdict verdict, String reason, List<GuardVerdict> tiles) {
     public StageVerdict {

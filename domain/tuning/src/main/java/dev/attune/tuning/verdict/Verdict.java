@@ -1,26 +1,26 @@
 package dev.attune.tuning.verdict;
 
-/** What is thought of a stage or of one of its guards, the least serious first. */
+/** The verdict on a stage or one of its guards, in ascending order of severity. */
 public enum Verdict {
-    /** Nothing speaks against going on. */
+    /** The rollout may proceed. */
     OK,
-    /** Too little is known: wait, and at the deadline do what the policy says. */
+    /** There is not enough data. The rollout waits, and the policy decides what happens at the deadline. */
     INCONCLUSIVE,
-    /** Something else changed at the same time, so nothing can be said: ask a person. */
+    /** Something else changed at the same time, so a user must decide. */
     CONFOUNDED,
-    /** The groups are not as they were drawn, so the comparison says nothing. */
+    /** The groups differ from those that were selected, so the comparison is meaningless. */
     INVALID,
-    /** An absolute bound, a dead instance, a veto, a new kind of error: roll back at once. */
+    /** An absolute limit, a lost instance, a rejected release or a new kind of error. Roll back immediately. */
     FAST_FAIL,
     /** Worse than allowed: roll back. */
     REGRESSION;
 
-    /** Whether the change must be rolled back. */
+    /** Returns whether the change must be rolled back. */
     public boolean rollsBack() {
         return this == FAST_FAIL || this == REGRESSION;
     }
 
-    /** The more serious of two. */
+    /** Returns the more severe of two verdicts. */
     public static Verdict worst(Verdict a, Verdict b) {
         return a.compareTo(b) >= 0 ? a : b;
     }

@@ -9,15 +9,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.zip.GZIPInputStream;
 
-/** Takes a body out of its content encoding, and stops as soon as it is larger than it may be. */
+/** Decodes the content encoding of a request body, and stops as soon as the result exceeds a size limit. */
 final class GzipDecoder {
     private GzipDecoder() {}
 
     /**
      * Returns the decoded size of a body, without retaining its content.
      *
-     * @param encoding of the request: none, {@code identity} or {@code gzip}
-     * @param bytesMax most bytes of the result
+     * @param encoding the content encoding: none, {@code identity} or {@code gzip}
+     * @param bytesMax the maximum decoded size
      */
     static int measure(Bytes body, String encoding, int bytesMax) {
         if (encoding.isEmpty() || encoding.equalsIgnoreCase("identity")) return body.size();

@@ -9,7 +9,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Failures as senders of this protocol read them: a {@code google.rpc.Status} in the encoding of their request. */
+/** Converts errors to the format of OTLP: a {@code google.rpc.Status} in the encoding of the request. */
 final class OtlpFailures {
     private OtlpFailures() {}
 

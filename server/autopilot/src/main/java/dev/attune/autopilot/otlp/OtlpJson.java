@@ -14,8 +14,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol's JSON encoding into its messages: enums are numbers, 64-bit numbers may be texts, unknown fields are
- * skipped. Fields of bytes are skipped too; they hold ids of traces, which nothing here looks at. Safe to share.
+ * Parses OTLP/JSON into protobuf messages. Enums are numbers or names, 64-bit numbers may be strings, and unknown
+ * fields are skipped. Byte fields are skipped too, because they hold trace ids, which Attune does not use. Thread-safe.
  */
 final class OtlpJson {
     private static final int DEPTH_MAX = 32;
@@ -90,7 +90,7 @@ final class OtlpJson {
         };
     }
 
-    /** Unsigned fields hold what is larger than the largest signed number as a negative one. */
+    /** An unsigned value above {@link Long#MAX_VALUE} is stored as a negative number. */
     private static long whole(FieldDescriptor field, String text) {
         boolean unsigned =
                 field.getType() == FieldDescriptor.Type.FIXED64 || field.getType() == FieldDescriptor.Type.UINT64;

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Log records of the protocol as lines. */
+/** Converts OTLP log records to log lines. */
 final class OtlpLogs {
     private static final Set<String> EVENT_NAMES = Set.of("event.name", "exception.message");
     private static final int DEPTH_MAX = 16;
@@ -45,7 +45,7 @@ final class OtlpLogs {
         return new LogLine(nanos / 1_000_000, level(record), text.toString());
     }
 
-    /** An event has no body but a name, and says the rest in attributes. */
+    /** An event has a name instead of a body, and its details are in attributes. */
     private static String text(LogRecord record) {
         String text = LogObject.text(json(record.getBody(), 0));
         if (text.isEmpty()) text = record.getEventName();
@@ -80,7 +80,7 @@ final class OtlpLogs {
         };
     }
 
-    /** Numbers stand in groups of four, from 1 for TRACE to 24 for FATAL. */
+    /** Severity numbers come in groups of four, from 1 for TRACE to 24 for FATAL. */
     private static String level(LogRecord record) {
         int number = record.getSeverityNumberValue();
         if (number <= 0) return record.getSeverityText();

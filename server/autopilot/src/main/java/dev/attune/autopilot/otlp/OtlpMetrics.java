@@ -21,8 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Metrics of the protocol as measurements: gauges and sums that may fall as levels, other sums as totals or increases,
- * histograms of both kinds as spreads by the middles of their buckets, summaries as the quantiles they tell.
+ * Converts OTLP metrics to measurements. Gauges and non-monotonic sums become gauges, and other sums become counters or
+ * increases. Explicit and exponential histograms are represented by their bucket midpoints. Summaries become one gauge
+ * per quantile.
  */
 final class OtlpMetrics {
     private static final int NAME_AND_UNIT_MAX = 4_096;
@@ -147,7 +148,7 @@ final class OtlpMetrics {
         return Measurement.Histogram.of(values, counts, cumulative);
     }
 
-    /** A value that stands for a bucket; the outermost ones have but one bound. */
+    /** Returns the value that represents a bucket. The outermost buckets have only one bound. */
     private static double middle(List<Double> bounds, int bucket) {
         double last = bounds.get(bounds.size() - 1);
         if (bucket == bounds.size()) return last;
@@ -157,7 +158,7 @@ final class OtlpMetrics {
         return low > 0 ? StrictMath.sqrt(low * high) : (low + high) / 2;
     }
 
-    /** Without bounds nothing tells how the values spread. */
+    /** Without bucket bounds the distribution is unknown, so all observations count as the mean. */
     private static Measurement.Value mean(HistogramDataPoint point) {
         double count = point.getCount();
         if (count <= 0) return Measurement.Histogram.of(new double[0], new double[0], false);
@@ -172,7 +173,7 @@ final class OtlpMetrics {
                 point.getAttributesList(),
                 point.getTimeUnixNano(),
                 cumulative ? Measurement.Counter.of(count) : new Measurement.Increase(count));
-        // Values below zero let a sum fall, which no total does.
+        // Negative observations can make the sum decrease, which a counter must not.
         if (point.hasSum() && sum >= 0)
             add(
                     names.with("_sum"),
@@ -241,8 +242,8 @@ final class OtlpMetrics {
     }
 
     /**
-     * The name by which Prometheus knows a metric, and the plainer one that {@link MetricNames} makes of it, which policies
-     * may ask for as well. Only what is asked for is kept.
+     * The Prometheus name of a metric, and the simpler one from {@link MetricNames}. Policies may use either, and only
+     * the names in use are stored.
      */
     private record Names(String prometheus, String plain) {
         static Names of(Metric metric, OtlpNames.Kind kind) {
@@ -269,7 +270,7 @@ final class OtlpMetrics {
         measurements.add(new Measurement(names.plain, labels, millis, value));
     }
 
-    /** What only the server may say is renamed, as Prometheus does. */
+    /** Renames the labels that only the server may set, as Prometheus does. */
     private static SortedMap<String, String> labels(List<KeyValue> attributes) {
         SortedMap<String, String> labels = new TreeMap<>();
         Senders.attributes(attributes).forEach((name, value) -> {

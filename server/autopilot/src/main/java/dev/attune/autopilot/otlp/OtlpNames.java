@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The names that Prometheus gives the metrics of this protocol, so that one learnt from its dashboards is found here:
+ * Translates OTLP metric names as Prometheus does, so that a name from a Prometheus dashboard also works here:
  * {@code disk.io} in {@code By/s} is {@code disk_io_bytes_per_second}.
  */
 final class OtlpNames {
@@ -42,14 +42,14 @@ final class OtlpNames {
 
     private OtlpNames() {}
 
-    /** How values of a metric come about, as far as its name tells it. */
+    /** The metric type, as far as it affects the name. */
     enum Kind {
         GAUGE,
         COUNTER,
         OTHER
     }
 
-    /** The metric's name; words that it has already are not said twice. */
+    /** Returns the Prometheus name. A suffix that the name already contains is not repeated. */
     static String name(String name, String unit, Kind kind) {
         List<String> words = words(name);
         int slash = unit.indexOf('/');
@@ -66,7 +66,7 @@ final class OtlpNames {
         return Character.isDigit(joined.charAt(0)) ? "_" + joined : joined;
     }
 
-    /** A unit in braces is a remark. */
+    /** A unit in braces is an annotation, and is dropped. */
     private static String unit(String unit, Map<String, String> known) {
         String plain = unit.strip();
         if (plain.indexOf('{') >= 0 || plain.indexOf('}') >= 0) return "";

@@ -34,11 +34,11 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The receiving end of the OpenTelemetry protocol over HTTP, in both of its encodings. A request is answered when the
- * leader has taken it, so that the partial success tells what became of each point.
+ * Receives OTLP over HTTP, as protobuf or JSON. The response is sent after the leader has ingested the request, so that
+ * the partial success reports the rejected points.
  */
 public final class OtlpRoutes implements Routes {
-    /** Most bytes of a body after inflation. */
+    /** The maximum size of a decompressed body. */
     static final int INFLATED_BYTES_MAX = 16 << 20;
 
     private static final int INFLATION_GUESS = 8;
@@ -104,7 +104,7 @@ public final class OtlpRoutes implements Routes {
         Received read(Message message, Senders senders, ExportMemory memory);
     }
 
-    /** What is told when something was refused. */
+    /** The number of rejected items and the reason, for the response. */
     private record Refusals(long count, String why) {}
 
     private CompletableFuture<Reply> export(

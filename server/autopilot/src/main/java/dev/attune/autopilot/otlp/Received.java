@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What of a request could be understood, and what was refused for which reasons. One thread. */
+/** The parsed content of one request, with the number of rejected items and the reasons. Not thread-safe. */
 final class Received {
     private static final int REASONS_MAX = 8;
 
@@ -22,19 +22,19 @@ final class Received {
         if (reasons.size() < REASONS_MAX) reasons.add(why);
     }
 
-    /** Counts data points, of which each may have become several measurements. */
+    /** Counts data points. Each may have become several measurements. */
     void points(int more) {
         points += more;
     }
 
-    /** How many data points so many measurements were. */
+    /** Converts a number of measurements to the proportional number of data points. */
     long points(long measurements) {
         long all = 0;
         for (SignalBatch each : batches) all += each.measurements().size();
         return all <= points ? measurements : (measurements * points + all - 1) / all;
     }
 
-    /** Refuses what the caller may not speak for. */
+    /** Rejects items that the caller has no permission to report. */
     void foreign(long count, String why) {
         foreign += count;
         refuse(count, why);
@@ -44,7 +44,7 @@ final class Received {
         return refused;
     }
 
-    /** Whether there was something, and nothing of it was the caller's to send. */
+    /** Returns whether items were rejected for lack of permission, and none were accepted. */
     boolean isForeign() {
         return foreign > 0 && batches.isEmpty();
     }

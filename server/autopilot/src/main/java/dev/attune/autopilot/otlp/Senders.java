@@ -14,16 +14,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Whose measurements a resource's are: {@code service.name} is the application, {@code service.instance.id} the instance,
- * {@code deployment.environment.name} the environment.
+ * Maps an OTLP resource to its sender: {@code service.name} is the application, {@code service.instance.id} the
+ * instance, and {@code deployment.environment.name} the environment.
  *
- * @param caller who sends them
- * @param environment of resources that name none; empty for no such
+ * @param caller the authenticated principal
+ * @param environment the default for resources that name none; empty for no default
  */
 record Senders(Principal caller, String environment) {
     private static final int TEXT_MAX = 256;
 
-    /** The source of a resource; empty when it was refused, {@code count} items with it. */
+    /** Returns the origin of a resource. If it is rejected, counts its {@code count} items and returns empty. */
     Optional<SignalOrigin> of(Resource resource, long count, Received received) {
         SortedMap<String, String> attributes = attributes(resource.getAttributesList());
         String env = attributes.getOrDefault(
@@ -51,7 +51,7 @@ record Senders(Principal caller, String environment) {
         }
     }
 
-    /** Attributes as texts; what is no plain value is left out, what is long is cut. */
+    /** Converts attributes to strings. Omits non-scalar values, and truncates long ones. */
     static SortedMap<String, String> attributes(List<KeyValue> all) {
         SortedMap<String, String> attributes = new TreeMap<>();
         for (KeyValue each : all) text(each.getValue()).ifPresent(text -> attributes.put(each.getKey(), text));

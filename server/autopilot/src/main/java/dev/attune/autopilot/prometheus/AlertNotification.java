@@ -19,7 +19,7 @@ public record AlertNotification(List<Entry> alerts) {
     /**
      * One alert.
      *
-     * @param id a hash of all labels, which tells alerts with the same name apart
+     * @param id a hash of all labels, which distinguishes alerts with the same name
      * @param name the label {@code alertname}
      */
     public record Entry(String id, String name, boolean firing) {}

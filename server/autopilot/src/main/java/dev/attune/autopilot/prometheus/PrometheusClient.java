@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends instant queries to the configured servers, within limits of time and size. Thread-safe; never blocks. */
+/**
+ * Sends instant queries to the configured servers, within limits of time and size. Thread-safe. Calls do not wait for
+ * the network, but the first one blocks while it creates the HTTP client and loads TLS.
+ */
 public final class PrometheusClient {
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusClient.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a body as text, and breaks off when it is longer, or takes longer, than it may. */
+/** Receives a response body as text, and aborts if it exceeds a size limit or a timeout. */
 public final class BoundedText implements HttpResponse.BodySubscriber<String> {
     /** The message of the failure when there is no memory for the body. */
     public static final String NO_MEMORY = "body: the memory for receiving it is full";
@@ -48,7 +48,7 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
     @Override
     public void onSubscribe(Flow.Subscription from) {
         subscription = from;
-        // The time limit of a request ends with the head of its answer.
+        // The request timeout ends when the response headers arrive.
         text.orTimeout(timeMax.toNanos(), TimeUnit.NANOSECONDS).whenComplete((whole, failure) -> {
             if (failure != null) from.cancel();
         });

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches the pages on which instances show their metrics, in bounded time and memory. Callable from any thread. */
+/** Fetches the metrics endpoints of instances, within limits of time and memory. Thread-safe. */
 final class MetricsPages {
     private static final int BYTES_MAX = 8 << 20;
     private static final String ACCEPT =
@@ -18,16 +18,20 @@ final class MetricsPages {
 
     private final Duration timeout;
 
-    // Made when there is a target: it loads all of TLS, which most nodes would carry for nothing.
+    // Created on first use, because it loads all of TLS, which most nodes do not need.
     private @Nullable HttpClient http;
 
-    /** @param timeout for a whole page, from connecting to its last byte */
+    /** @param timeout the timeout of a whole scrape, from connecting to the last byte */
     MetricsPages(Duration timeout) {
 
         this.timeout = timeout;
     }
 
-    /** Fails unless the page is there, whole and in time. {@code reserve} returns whether there is memory for a body of that size. */
+    /**
+     * Fetches a metrics endpoint. Fails unless a complete response with status 200 arrives in time.
+     *
+     * @param reserve returns whether there is memory for a body of this size
+     */
     CompletableFuture<String> fetch(URI address, LongPredicate reserve) {
         HttpRequest request = HttpRequest.newBuilder(address)
                 .timeout(timeout)
@@ -47,9 +51,9 @@ final class MetricsPages {
         if (http == null)
             http = HttpClient.newBuilder()
                     .proxy(OutboundProxySelector.bypass())
-                    // After an upgrade to HTTP/2 the JDK's client may never see the end of a large page.
+                    // After an upgrade to HTTP/2, the JDK's client may never see the end of a large response.
                     .version(HttpClient.Version.HTTP_1_1)
-                    // Redirects would lead where nobody configured.
+                    // A redirect would lead to an address that nobody configured.
                     .followRedirects(HttpClient.Redirect.NEVER)
                     .connectTimeout(timeout)
                     .build();

@@ -9,9 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads what Prometheus reads: its text format 0.0.4 and OpenMetrics 1.0. Counters become totals, histograms spreads by the
- * middles of their buckets, everything else levels; times and exemplars are not looked at. A malformed line is left out and
- * counted. One text, one thread.
+ * Parses the Prometheus text format 0.0.4 and OpenMetrics 1.0. Histograms are represented by their bucket midpoints,
+ * and everything but counters and histograms becomes a gauge. Timestamps and exemplars are ignored. Malformed lines are
+ * skipped and counted. An instance parses one text, and is not thread-safe.
  */
 final class PrometheusText {
     private static final int LINE_LABELS_MAX = 256;
@@ -31,13 +31,13 @@ final class PrometheusText {
     }
 
     /**
-     * What a text holds.
+     * The result of parsing.
      *
-     * @param malformed lines that were left out, those beyond the bound among them
+     * @param malformed the number of skipped lines, including those above the limits
      */
     record Page(List<Measurement> measurements, int malformed) {}
 
-    /** Reads a text, and no more than {@code most} samples of it. */
+    /** Parses a text, up to {@code most} samples. */
     static Page read(String text, int most) {
 
         PrometheusText page = new PrometheusText(most);
@@ -166,7 +166,7 @@ final class PrometheusText {
     }
 
     private void ofFamily(String name, String suffix, String family, SortedMap<String, String> labels, double value) {
-        // When a counter was made says nothing of what it counts.
+        // The creation time of a counter is not a measurement.
         if (suffix.equals("_created")) return;
         boolean histogram = family.equals("histogram");
         if (suffix.equals("_bucket") && histogram) {
@@ -185,7 +185,7 @@ final class PrometheusText {
 
     private void histograms() {
         buckets.forEach((series, bounds) -> {
-            // A single bucket holds everything, and says nothing of how large it was.
+            // A single bucket holds all observations, and says nothing about their size.
             if (bounds.size() < 2) return;
             double[] values = new double[bounds.size()];
             double[] counts = new double[bounds.size()];

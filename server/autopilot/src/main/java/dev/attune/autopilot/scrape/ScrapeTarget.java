@@ -4,11 +4,11 @@ import dev.attune.autopilot.signals.SignalScope;
 import java.net.URI;
 
 /**
- * Where an instance exposes what it measures.
+ * The metrics endpoint of an instance.
  *
- * @param scope its application
- * @param instance its id
- * @param address with http or https, a host, and a path
+ * @param scope the instance's application
+ * @param instance the instance id
+ * @param address an http or https URL with a host and a path
  */
 public record ScrapeTarget(SignalScope scope, String instance, URI address) {
     public ScrapeTarget {

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the signals of instances that expose them, on the leader: each target once an interval, at its own moment within
- * it, so that many do not come at once. A target that answers in time has {@code up} 1, any other 0.
+ * Scrapes the metrics endpoints of instances, on the leader. Each target is scraped once per interval, at its own
+ * offset to spread the load. The metric {@code up} is 1 for a target that responds in time, and otherwise 0.
  */
 public final class Scraper {
     private static final Logger LOG = LoggerFactory.getLogger(Scraper.class);
@@ -46,8 +46,8 @@ public final class Scraper {
     private int skipped;
 
     /**
-     * @param signals knows the targets, and takes what they answer
-     * @param interval between two visits of a target; at least 500 ms
+     * @param signals lists the targets, and ingests their metrics
+     * @param interval the scrape interval; at least 500 ms
      */
     public Scraper(SignalNode signals, BooleanSupplier leading, Duration interval, MemoryPool memory) {
         if (interval.compareTo(Duration.ofMillis(500)) < 0 || interval.compareTo(Duration.ofMinutes(5)) > 0)
@@ -59,12 +59,11 @@ public final class Scraper {
         this.pages = new MetricsPages(Duration.ofMillis(Math.min(5_000, interval.toMillis() * 4 / 5)));
     }
 
-    /** Begins. */
     public void start(ScheduledExecutorService timer) {
         timer.scheduleWithFixedDelay(() -> tick(System.nanoTime()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Visits who is due; by one thread. */
+    /** Scrapes the targets that are due. Must not be called concurrently. */
     void tick(long nowNanos) {
         if (!leading.getAsBoolean()) {
             dueNanos.clear();

@@ -32,7 +32,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One application's signals on the leader. Guarded by itself; nothing in here waits for anything. */
+/**
+ * One application's metrics and logs on the leader. Guarded by its own monitor, and does no I/O. A call can wait for a
+ * query that holds the monitor, up to the {@link QueryTimeout}.
+ */
 final class AppSignals {
     private static final long LINE_AGE_MILLIS_MAX = 600_000;
     private static final long LINE_FUTURE_MILLIS_MAX = 120_000;
@@ -63,7 +66,7 @@ final class AppSignals {
     private int idLengthMax;
     private volatile long heardMillis;
 
-    /** Someone who wants to know of new errors. */
+    /** One subscriber's count of new errors, with the sides of its comparison. */
     private record Watching(NewErrors errors, Map<String, ComparisonSide> cohorts) {}
 
     AppSignals(SignalScope scope, Steps steps, long nowMillis) {
@@ -81,7 +84,7 @@ final class AppSignals {
     /**
      * How many more bytes an application may take.
      *
-     * @param kept for series that a selector asks for, and for log lines
+     * @param kept for series that a selector matches, and for log lines
      * @param discovered for all other series
      * @param growth for further samples of stored histograms
      */
@@ -92,10 +95,10 @@ final class AppSignals {
     }
 
     /**
-     * Takes a batch.
+     * Ingests a batch.
      *
-     * @param instance whom it was found to be from; empty for nobody
-     * @param joined whether that is a connected instance
+     * @param instance the id of the sender; empty if it is unknown
+     * @param joined whether the sender is a connected instance
      */
     synchronized IngestResult take(SignalBatch batch, String instance, boolean joined, Room room, long nowMillis) {
         heardMillis = nowMillis;
@@ -176,7 +179,7 @@ final class AppSignals {
         sources.put(key, before.and(joined, nowMillis, taken));
     }
 
-    /** Once a step: what was counted of logs becomes samples, and interests end whose time is over. */
+    /** Runs once per step: converts the log counts to samples, and removes expired selectors. */
     synchronized void step(Room room, long nowMillis) {
         limitStore(room);
         logs.take(nowMillis, each -> store.offer(scope.toString(), each, nowMillis));
@@ -232,7 +235,7 @@ final class AppSignals {
         return heardMillis;
     }
 
-    /** Returns whether a policy, a rollout or a person has asked for these signals. */
+    /** Returns whether a policy, a rollout or a query uses these metrics. */
     synchronized boolean isWanted() {
         return !interests.isEmpty() || !watches.isEmpty();
     }
@@ -253,15 +256,16 @@ final class AppSignals {
         store.nameRequests(metric);
     }
 
-    /** Replaces what an owner asks for. */
+    /** Replaces the selectors of an owner. */
     synchronized void want(String owner, List<Selector> selectors, List<Plausible> plausible, long untilMillis) {
         interests.set(owner, selectors, plausible, untilMillis);
         applyInterests();
     }
 
     /**
-     * Counts error lines by side of a comparison from now on. A template that was known before a moment is not new, unless
-     * only canaries ever had it: what one release was taken back for, the next one that brings it again is taken back for.
+     * Starts counting error lines by comparison side. A template that was known before {@code newSinceMillis} is not
+     * new, unless only canaries ever logged it. An error that rolled back one release thus also rolls back the next
+     * release that causes it.
      */
     synchronized void watchErrors(String owner, Map<String, ComparisonSide> cohorts, long newSinceMillis) {
         if (watches.size() >= WATCHES_MAX && !watches.containsKey(owner)) return;
@@ -319,7 +323,7 @@ final class AppSignals {
         return deployments.since(millis);
     }
 
-    /** Asks the store something; what is asked must not keep it. */
+    /** Runs a query on the store while holding the monitor. The function must not retain the store. */
     synchronized <T> T ask(Function<SignalStore, T> question) {
         return question.apply(store);
     }

@@ -7,24 +7,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which error templates only canaries ever had. What a release was taken back for is known from then on and still nothing
- * usual: the next release that brings it is to be taken back as well. Not safe for several threads.
+ * Tracks the error templates that only canaries have ever logged. An error that rolled back a release is known
+ * afterwards but still not normal, so it must also roll back the next release that causes it. Not thread-safe.
  */
 final class CanaryErrors {
-    /** For so long after its last line as a canary an instance may still tell lines of that time. */
+    /** For this long after an instance was last a canary, it may still send lines from that time. */
     private static final long LATE_MILLIS = 60_000;
 
     private static final int TEMPLATES_MAX = 4_096;
     private static final int INSTANCES_MAX = 1_000;
     private static final long USUAL_MILLIS = 3_600_000;
 
-    /** Of templates that came as errors: who had them while it was no canary, and since when. */
+    /** For each error template, the instances that logged it while they were not canaries, and since when. */
     private final Map<String, Map<String, Long>> others = new HashMap<>();
 
-    /** Also of instances that left, which may only have lost their connection. */
+    /** Includes instances that left, because they may only have lost their connection. */
     private final Map<String, Long> canaryUntil = new HashMap<>();
 
-    /** An error line came. */
+    /** Records an error line. */
     void add(LogSignals.Mined mined, String instance, boolean isCanary, long nowMillis) {
         if (isCanary) canary(instance, nowMillis);
         if (mined.isNew() && others.size() < TEMPLATES_MAX) others.put(mined.template(), new HashMap<>());
@@ -32,22 +32,22 @@ final class CanaryErrors {
         if (had != null && !mayBeLate(instance, nowMillis)) had.putIfAbsent(instance, nowMillis);
     }
 
-    /** An instance is a canary still. */
+    /** Records that an instance is still a canary. */
     private void canary(String instance, long nowMillis) {
         if (canaryUntil.size() >= INSTANCES_MAX) canaryUntil.values().removeIf(each -> each <= nowMillis);
         canaryUntil.merge(instance, nowMillis + LATE_MILLIS, Math::max);
     }
 
-    /** Whether what an instance tells may be from when it was a canary. */
+    /** Returns whether a line from the instance may date from when it was a canary. */
     boolean mayBeLate(String instance, long nowMillis) {
         return nowMillis < canaryUntil.getOrDefault(instance, Long.MIN_VALUE);
     }
 
     /**
-     * A comparison begins. Its canaries may have had the release for a moment.
+     * Starts a comparison. Its canaries may have had the release for a short time already.
      *
-     * @param sinceMillis since when
-     * @param known the templates that there are
+     * @param sinceMillis since when they may have had it
+     * @param known the ids of the existing templates
      */
     void begin(Set<String> canaries, long sinceMillis, Collection<String> known) {
         others.keySet().retainAll(known);
@@ -55,12 +55,14 @@ final class CanaryErrors {
             had.entrySet().removeIf(each -> each.getValue() >= sinceMillis && canaries.contains(each.getKey()));
     }
 
-    /** A comparison has ended: what its canaries tell for a while may be from before. */
+    /** Ends a comparison. Lines from its canaries may keep arriving for a while. */
     void end(Set<String> canaries, long nowMillis) {
         for (String each : canaries) canary(each, nowMillis);
     }
 
-    /** Forgets the templates that another instance had long ago. No comparison that begins later can attribute those to its canaries. */
+    /**
+     * Removes the templates that a non-canary logged long ago. No later comparison can attribute those to its canaries.
+     */
     void expire(long nowMillis) {
         others.values().removeIf(had -> had.values().stream().anyMatch(since -> since < nowMillis - USUAL_MILLIS));
     }
@@ -70,7 +72,7 @@ final class CanaryErrors {
                 + others.values().stream().mapToInt(had -> 1 + had.size()).sum();
     }
 
-    /** Whether only canaries ever had an error of this template. */
+    /** Returns whether only canaries have ever logged this error template. */
     boolean has(String template) {
         Map<String, Long> had = others.get(template);
         return had != null && had.isEmpty();

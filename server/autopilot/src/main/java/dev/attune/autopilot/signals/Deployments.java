@@ -12,9 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * When an application's own code changed, as far as it is known: what a pipeline told, and instances that came with
- * another {@code service.version} than before. A comparison at such a time says nothing about a release. Not
- * thread-safe.
+ * Tracks the known deployments of an application's code: those that a pipeline reported, and instances that appear with
+ * a new {@code service.version}. A comparison during a deployment says nothing about a config release. Not thread-safe.
  */
 final class Deployments {
     private static final int INSTANCES_MAX = 2_000;
@@ -22,30 +21,30 @@ final class Deployments {
     private static final int ENTRY_BYTES = 150;
     private static final int FORGOTTEN_VERSIONS = 8;
 
-    /** Who begins to listen hears every version for the first time. */
+    /** Versions are not reported as deployments for this long after tracking starts, because all of them are new. */
     private static final long WARM_MILLIS = 60_000;
 
     private final long sinceMillis;
-    // By door: two ways of one instance may name the same version differently.
+    // By protocol, because one instance may name the same version differently in two protocols.
     private final Map<String, Map<String, String>> versions = new TreeMap<>();
     private final Deque<Deployment> newest = new ArrayDeque<>();
     // The versions of forgotten instances, which are not new when those instances report again.
     private final Set<String> forgotten = new LinkedHashSet<>();
     private int entryLengthMax;
 
-    /** What was deployed, in words. */
+    /** A description of a deployment, and its time. */
     record Deployment(String what, long atMillis) {}
 
-    /** @param sinceMillis since when is listened */
+    /** @param sinceMillis when tracking started */
     Deployments(long sinceMillis) {
         this.sinceMillis = sinceMillis;
     }
 
     /**
-     * An instance says which version it runs.
+     * Records the version that an instance reports.
      *
-     * @param door the way it says so
-     * @param version empty when it says none
+     * @param door the protocol of the report
+     * @param version empty if the instance reports none
      */
     void heard(String door, String instance, String version, long nowMillis) {
         if (instance.isEmpty() || version.isEmpty()) return;
@@ -83,7 +82,7 @@ final class Deployments {
         while (newest.size() > 1 && bytes() > bytesMax) newest.removeFirst();
     }
 
-    /** Somebody says that a version is being deployed. */
+    /** Records a deployment that was reported through the API. */
     void told(String version, long nowMillis) {
         note("version " + version + " is deployed", nowMillis);
     }
@@ -93,12 +92,12 @@ final class Deployments {
         newest.addLast(new Deployment(what, nowMillis));
     }
 
-    /** The newest ones, oldest first. */
+    /** Returns the most recent deployments, oldest first. */
     List<Deployment> newest() {
         return List.copyOf(newest);
     }
 
-    /** What was first deployed at or after a moment; nothing when nothing was. */
+    /** Returns the description of the first deployment at or after a time. */
     Optional<String> since(long millis) {
         return newest.stream()
                 .filter(each -> each.atMillis() >= millis)

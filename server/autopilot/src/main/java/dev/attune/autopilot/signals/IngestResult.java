@@ -9,14 +9,15 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What became of what was sent.
+ * The result of ingesting metrics and log lines.
  *
- * @param measurements how many met each fate
- * @param lines how many log lines were counted
- * @param linesRefused how many were not: their time is not now, or nobody is named who wrote them
+ * @param measurements the number of measurements with each outcome
+ * @param lines the number of accepted log lines
+ * @param linesRefused the number of rejected lines: their timestamp is out of range, they name no instance, or a limit
+ *     of the leader was reached
  */
 public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, long linesRefused) {
-    /** Nothing was sent. */
+    /** The result of an empty report. */
     public static final IngestResult NOTHING = new IngestResult(Map.of(), 0, 0);
 
     public IngestResult {
@@ -25,7 +26,7 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
         measurements = Collections.unmodifiableMap(sorted);
     }
 
-    /** Both together. */
+    /** Returns the sum of both results. */
     public IngestResult plus(IngestResult other) {
         EnumMap<SampleOutcome, Long> sum = new EnumMap<>(SampleOutcome.class);
         sum.putAll(measurements);
@@ -33,7 +34,7 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
         return new IngestResult(sum, lines + other.lines, linesRefused + other.linesRefused);
     }
 
-    /** How many measurements were dropped. */
+    /** Returns the number of dropped measurements. */
     public long refused() {
         long refused = 0;
         for (Map.Entry<SampleOutcome, Long> each : measurements.entrySet())
@@ -42,7 +43,7 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
         return refused;
     }
 
-    /** Why measurements were dropped, in words; empty when none was. */
+    /** Describes why measurements were dropped; empty if none were. */
     public String why() {
         StringBuilder why = new StringBuilder();
         measurements.forEach((fate, count) -> {

@@ -30,17 +30,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signals that this node keeps while it leads, for whoever decides. They are soft: a node that begins to lead begins
- * with nothing, so who decides waits until its windows lie behind {@link #sinceMillis}.
+ * The metrics that this node stores for decisions while it is the leader. They are not durable: a new leader starts
+ * empty, so a caller must wait until its windows begin after {@link #sinceMillis}.
  *
- * <p>Callable from any thread. Nothing waits for a disk or the network; an evaluation holds the application's signals for
- * as long as it takes.
+ * <p>Thread-safe. No call waits for a disk or the network, but an evaluation locks the application's metrics while it
+ * runs.
  */
 public final class LeaderSignalStore {
-    /** Applications that signals are kept of; those of further ones are dropped. */
+    /** The maximum number of applications. The metrics of further ones are dropped. */
     public static final int APPLICATIONS_MAX = 1_000;
 
-    // At that limit, an application that was silent for this long and that nobody asks for gives up its place.
+    // At that limit, an application is evicted if it has sent nothing for this long and nobody uses its metrics.
     private static final long SILENT_MILLIS = 600_000;
     private static final int QUERIES_DIVISOR = 4;
 
@@ -71,10 +71,10 @@ public final class LeaderSignalStore {
         return steps;
     }
 
-    /** An application at one moment; valid within {@link #ask} only. */
+    /** An application's metrics and instances at one time. Valid only within {@link #ask}. */
     public record View(SignalStore store, ConnectedInstances fleet, long nowMillis) {}
 
-    /** This node begins to lead. */
+    /** Called when this node becomes the leader. */
     void begin(long nowMillis) {
         applications.clear();
         compared.clear();
@@ -82,7 +82,7 @@ public final class LeaderSignalStore {
         since.set(nowMillis);
     }
 
-    /** This node leads no more. */
+    /** Called when this node loses leadership. */
     void end() {
         since.set(Long.MAX_VALUE);
         queries.expire(Long.MAX_VALUE);
@@ -93,30 +93,30 @@ public final class LeaderSignalStore {
     }
 
     /**
-     * Since when signals have been kept here without interruption, in milliseconds since 1970; the greatest long while this
-     * node does not lead. A window that begins before it is incomplete.
+     * Returns since when this node has collected metrics without interruption, in epoch milliseconds;
+     * {@link Long#MAX_VALUE} if it is not the leader. A window that begins earlier is incomplete.
      */
     public long sinceMillis() {
         return since.get();
     }
 
-    /** Since when those of one application have been kept; the greatest long while none are. */
+    /** Returns since when an application's metrics have been collected; {@link Long#MAX_VALUE} if they are not. */
     public long sinceMillis(SignalScope scope) {
         AppSignals signals = applications.get(scope);
         return signals == null ? Long.MAX_VALUE : signals.sinceMillis();
     }
 
     /**
-     * Replaces what {@code owner} asks for of an application: its series are kept from now on. Ends with leadership, so it
-     * is to be said again by whoever leads next; empty lists end it.
+     * Replaces an owner's selectors for an application. Matching series are recorded from now on. The registration ends
+     * with leadership, so the next leader must repeat it. Empty lists remove it.
      *
-     * @param owner whoever asks, for instance {@code policy/orders-queue}
+     * @param owner identifies the registration, such as {@code policy/orders-queue}
      */
     public void want(SignalScope scope, String owner, List<Selector> selectors, List<Plausible> plausible) {
         want(scope, owner, selectors, plausible, Long.MAX_VALUE);
     }
 
-    /** The same until a moment, or until newer queries need the memory. */
+    /** Registers selectors until a time, or until newer queries need the memory. */
     public void want(SignalScope scope, String owner, List<Selector> selectors, long untilMillis) {
         want(scope, owner, selectors, List.of(), untilMillis);
         var query = new RecentQueries.Query(scope, owner);
@@ -140,8 +140,8 @@ public final class LeaderSignalStore {
     }
 
     /**
-     * Asks something of an application's signals as of {@code nowMillis}; an application without signals has an empty
-     * store. What is asked must not keep what it is given. Fails with {@code TOO_LARGE} after the {@link QueryTimeout}.
+     * Runs a query on an application's metrics as of {@code nowMillis}. An unknown application has an empty store. The
+     * function must not retain the view. Fails with {@code TOO_LARGE} after the {@link QueryTimeout}.
      */
     public <T> T ask(SignalScope scope, long nowMillis, Function<View, T> question) {
         ConnectedInstances fleet = fleet(scope);
@@ -153,7 +153,7 @@ public final class LeaderSignalStore {
                 : signals.ask(limited);
     }
 
-    /** The connected instances, on the sides on which {@link #compare} put them. */
+    /** Returns the connected instances, with the sides that {@link #compare} assigned. */
     public ConnectedInstances fleet(SignalScope scope) {
         SortedMap<String, ComparisonSide> sides = compared.getOrDefault(scope, new TreeMap<>());
         SortedMap<String, ComparisonSide> cohorts = new TreeMap<>();
@@ -161,19 +161,19 @@ public final class LeaderSignalStore {
         return new ConnectedInstances(cohorts);
     }
 
-    /** Sets which instances of an application are compared with which; nobody for none. */
+    /** Sets the comparison side of an application's instances. An empty map ends the comparison. */
     public void compare(SignalScope scope, Map<String, ComparisonSide> sides) {
         if (sides.isEmpty()) compared.remove(scope);
         else compared.put(scope, new TreeMap<>(sides));
     }
 
-    /** Begins to count error lines of templates that were not known before a moment, by side of a comparison. */
+    /** Starts counting, by comparison side, the error lines of templates that were unknown before a time. */
     public void watchErrors(SignalScope scope, String owner, Map<String, ComparisonSide> cohorts, long newSinceMillis) {
         AppSignals signals = find(scope, since.get());
         if (signals != null) signals.watchErrors(owner, cohorts, newSinceMillis);
     }
 
-    /** What was counted since {@link #watchErrors}. */
+    /** Returns the errors counted since {@link #watchErrors}. */
     public List<NewError> newErrors(SignalScope scope, String owner) {
         AppSignals signals = applications.get(scope);
         return signals == null ? List.of() : signals.newErrors(owner);
@@ -185,20 +185,20 @@ public final class LeaderSignalStore {
         if (signals != null) signals.unwatchErrors(owner, nowMillis);
     }
 
-    /** Somebody says that a version of an application's code is being deployed; whether that is remembered. */
+    /** Records a reported deployment of an application's code, and returns whether it was stored. */
     boolean deployed(SignalScope scope, String version, long nowMillis) {
         AppSignals signals = find(scope, nowMillis);
         if (signals != null) grow(signals, room -> signals.deployed(version, room, nowMillis));
         return signals != null;
     }
 
-    /** What of an application's code was first deployed at or after a moment, if anything was. */
+    /** Returns the description of the application's first deployment at or after a time. */
     public Optional<String> deployedSince(SignalScope scope, long millis) {
         AppSignals signals = applications.get(scope);
         return signals == null ? Optional.empty() : signals.deployedSince(millis);
     }
 
-    /** The applications that signals are kept of. */
+    /** Returns the applications whose metrics are stored. */
     public List<SignalScope> applications() {
         return List.copyOf(applications.keySet());
     }
@@ -240,8 +240,9 @@ public final class LeaderSignalStore {
     }
 
     /**
-     * Series that nothing asks for get only half of the pool. A small application may grow even when the pool is full: the next
-     * {@link #step} takes the memory from the largest one. Stored histograms may overdraw the pool until then, so that they have no gaps.
+     * Series that no selector matches get only half of the pool. A small application may grow even when the pool is
+     * full: the next {@link #step} takes the memory from the largest one. Stored histograms may overdraw the pool until
+     * then, so that they have no gaps.
      */
     private AppSignals.Room room(long applicationBytes) {
         long limit = memory.limit();

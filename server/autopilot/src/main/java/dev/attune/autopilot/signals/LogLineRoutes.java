@@ -27,9 +27,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Log lines as one JSON object a line, for shippers that speak nothing else: {@code {"ts": "2026-01-01T00:00:00Z" or
- * milliseconds, "level": "ERROR", "env": "prod", "app": "orders", "instance": "orders-1", "msg": "…"}}, or time, level and
- * text as {@link LogObject} knows them.
+ * Receives logs as JSON Lines, for shippers that do not support OTLP: {@code {"ts": "2026-01-01T00:00:00Z" or
+ * milliseconds, "level": "ERROR", "env": "prod", "app": "orders", "instance": "orders-1", "msg": "…"}}. The time, level
+ * and text may also use the field names that {@link LogObject} recognizes.
  */
 public final class LogLineRoutes implements Routes {
     private static final int LINES_MAX = 10_000;
@@ -118,7 +118,8 @@ public final class LogLineRoutes implements Routes {
             SignalOrigin source = new SignalOrigin(
                     scope, json.path("instance").asText(defaults.instance), Collections.emptySortedMap(), "jsonl");
             LogLine line = LogObject.line(json);
-            // Loggers' own times, as of files that are sent once more, would have lines refused that always counted.
+            // Only "ts" sets the time. A logger's own timestamp, as in a file that is sent again, would reject lines
+            // that earlier versions accepted.
             if (!json.has("ts")) line = new LogLine(0, line.level(), line.text());
             read.bySource.computeIfAbsent(source, none -> new ArrayList<>()).add(line);
         } catch (AttuneException | IllegalArgumentException e) {

@@ -12,8 +12,9 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /**
- * A log line as one JSON object. Libraries agree on its parts, not on their names: read are those of Logstash's and
- * Elastic's encoders, pino, bunyan, winston, zap, zerolog, slog, Serilog, structlog, GELF and the journal.
+ * Parses a log line that is a JSON object. Libraries use different names for the same fields. This class recognizes
+ * those of the Logstash and Elastic encoders, pino, bunyan, winston, zap, zerolog, slog, Serilog, structlog, GELF and
+ * the systemd journal.
  */
 public final class LogObject {
     private static final List<String> TEXTS = List.of(
@@ -43,7 +44,7 @@ public final class LogObject {
             "exc_info",
             "@x");
 
-    /** What says where a line comes from, not what happened. */
+    /** The fields that describe a line's origin rather than the event. */
     private static final Set<String> ORIGIN = Set.of(
             "env",
             "environment",
@@ -63,7 +64,7 @@ public final class LogObject {
             "logger",
             "logger_name");
 
-    /** Up to this number a time counts seconds, up to a thousand times of it milliseconds, and so on. */
+    /** Timestamps up to this number are seconds, those up to a thousand times as much are milliseconds, and so on. */
     private static final double SECONDS_MAX = 1e11;
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}(\\.[0-9]{1,20})?");
@@ -74,15 +75,15 @@ public final class LogObject {
     private LogObject() {}
 
     /**
-     * The line that an object describes.
+     * Converts an object to a log line.
      *
-     * @throws IllegalArgumentException naming the field that cannot be understood
+     * @throws IllegalArgumentException if a field is invalid; the message names it
      */
     public static LogLine line(JsonNode object) {
         return new LogLine(time(object), level(object), text(object));
     }
 
-    /** What happened: its message with the stack trace; without a message, all fields that say more than where and when. */
+    /** Returns the message with its stack trace. Without a message, uses all fields but the level, time and origin. */
     public static String text(JsonNode object) {
         if (object.isValueNode()) return object.asText("");
         if (!object.isObject()) return JsonPrefix.write(object, LogLine.TEXT_MAX);
@@ -117,7 +118,7 @@ public final class LogObject {
         return "";
     }
 
-    /** A field, whatever its case; {@code a.b} may be one name or lie within {@code a}. */
+    /** Finds a field, ignoring case. {@code a.b} may be a literal name, or the field {@code b} within {@code a}. */
     private static JsonNode at(JsonNode object, String name) {
         JsonNode exact = object.path(name);
         if (!exact.isMissingNode()) return exact;
@@ -143,7 +144,7 @@ public final class LogObject {
         return "INFO";
     }
 
-    /** Each family of libraries counts in its own steps, and they do not overlap but in Python's {@code levelno}. */
+    /** Maps a numeric level. The libraries' ranges do not overlap, except for Python's {@code levelno}. */
     private static String numbered(String name, int number) {
         if (number <= 7) return number <= 3 ? "ERROR" : number == 4 ? "WARN" : number == 7 ? "DEBUG" : "INFO";
         if (name.equals("levelno")) return step(number, 10, 20, 30, 40);

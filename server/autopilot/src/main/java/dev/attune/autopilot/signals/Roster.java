@@ -149,13 +149,13 @@ final class Roster {
         return bytes;
     }
 
-    /** The ids of those connected. */
+    /** Returns the ids of the connected instances. */
     synchronized List<String> connected(SignalScope scope) {
         SortedMap<String, Joined> all = byScope.get(scope);
         return all == null ? List.of() : List.copyOf(all.keySet());
     }
 
-    /** The releases an instance is seen to have in force, by file. */
+    /** Returns the releases that an instance is known to have applied, by file. */
     synchronized SortedMap<String, Long> inForce(SignalScope scope, String instance) {
         SortedMap<String, Long> releases = new TreeMap<>();
         SortedMap<String, Joined> all = byScope.get(scope);
@@ -165,8 +165,8 @@ final class Roster {
     }
 
     /**
-     * Which instance a sender is: the one with its id, else the only one with a label that the sender's attributes repeat;
-     * else nobody.
+     * Identifies a sender: the instance with its id, or else the only instance with an identifying label that matches
+     * the sender's attributes. Empty if there is no such instance.
      */
     synchronized Optional<String> find(SignalOrigin source) {
         SortedMap<String, Joined> all = byScope.get(source.scope());
@@ -192,7 +192,7 @@ final class Roster {
         return false;
     }
 
-    /** Whether a label's name says that its value belongs to a single process or machine. */
+    /** Returns whether a label identifies a single process or machine. */
     private static boolean isOfOne(String label) {
         return switch (label) {
             case ENDS_WITH_ID, "host.name", "host.id", "k8s.pod.name", "k8s.pod.uid", "container.id", "process.pid" ->
@@ -201,12 +201,12 @@ final class Roster {
         };
     }
 
-    /** The applications of which somebody is connected. */
+    /** Returns the applications that have connected instances. */
     synchronized List<SignalScope> scopes() {
         return List.copyOf(byScope.keySet());
     }
 
-    /** Of the connected instances with such a label, {@code http://ip} followed by its value, by instance id. */
+    /** Returns {@code http://ip} plus the label's value for each connected instance with that label, by instance id. */
     synchronized SortedMap<String, String> labelled(SignalScope scope, String label) {
         SortedMap<String, String> found = new TreeMap<>();
         SortedMap<String, Joined> all = byScope.get(scope);

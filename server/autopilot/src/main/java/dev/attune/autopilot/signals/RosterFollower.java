@@ -54,7 +54,7 @@ final class RosterFollower {
     private volatile int outdatedLimit = BACKLOG_APPLICATIONS;
     // While this is set, changes are ignored. All summaries are read again when the backlog has shrunk.
     private volatile boolean overflowed;
-    // All below: lane only.
+    // The fields below are used only on the ordered executor.
     private final Set<InstanceScope> resting = new HashSet<>();
     private int queries;
     private boolean loading;
@@ -78,7 +78,7 @@ final class RosterFollower {
         });
     }
 
-    /** Begins, or tries again when it is not following; to be called from time to time. */
+    /** Starts watching, or restarts a watch that has ended. Must be called periodically. */
     void start() {
         if (starting.getAndSet(true)) return;
         lane.execute(() -> {

@@ -1,16 +1,16 @@
 package dev.attune.autopilot.signals;
 
 /**
- * What is known of one sender.
+ * The status of one sender of metrics or logs.
  *
- * @param door the way it comes: {@code sdk}, {@code otlp}, {@code jsonl} or {@code scrape}
- * @param instance the connected instance it is, or the id it names itself by
- * @param joined whether a connected instance was found for it; only such signals count in windows
- * @param lastMillis when it was heard last
- * @param measurements how many were taken
- * @param lines how many log lines were counted
- * @param refused how many measurements and lines were dropped
- * @param why what the last drops were for; empty when there were none
+ * @param door the protocol: {@code sdk}, {@code otlp}, {@code jsonl} or {@code scrape}
+ * @param instance the id of the matching connected instance, or else the id that the sender reports
+ * @param joined whether it matches a connected instance; only then do its metrics count in windows
+ * @param lastMillis when it last reported
+ * @param measurements the number of accepted measurements
+ * @param lines the number of accepted log lines
+ * @param refused the number of dropped measurements and lines
+ * @param why the reason of the latest dropped measurements; empty if there were none
  */
 public record SenderStatus(
         String door,

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Who asks for which series of an application: policies and guards for as long as they stand, people who look for an
- * hour. Bounded by the store's budget of series. One thread.
+ * The selectors of the series that are recorded for an application, by owner. Those of policies and guards last until
+ * they are removed, and those of user queries for an hour. The store's series limit still applies. Not thread-safe.
  */
 final class SeriesAllowlist {
-    /** Series of which everybody wants to know, by the names under which most applications have them. */
+    /** The series that are always recorded, under their most common names. */
     private static final List<Selector> USUAL = List.of(
             Selector.of("http_server_requests_seconds"),
             Selector.of("http_server_request_duration_seconds"),
@@ -57,7 +57,7 @@ final class SeriesAllowlist {
 
     private record Interest(List<Selector> selectors, List<Plausible> plausible, long untilMillis) {}
 
-    /** Replaces what an owner asks for; nothing at all ends its interest. */
+    /** Replaces the selectors of an owner. Empty lists remove the owner. */
     void set(String owner, List<Selector> selectors, List<Plausible> plausible, long untilMillis) {
         if (selectors.isEmpty() && plausible.isEmpty()) byOwner.remove(owner);
         // Queries must not keep a policy or a guard from getting its metrics.
@@ -65,7 +65,7 @@ final class SeriesAllowlist {
             byOwner.put(owner, new Interest(List.copyOf(selectors), List.copyOf(plausible), untilMillis));
     }
 
-    /** Ends interests whose time is over; whether there were any. */
+    /** Removes the expired owners, and returns whether there were any. */
     boolean expire(long nowMillis) {
         return byOwner.values().removeIf(each -> each.untilMillis < nowMillis);
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The settings of all applications as of the last look, and what they have kept. Any thread. */
+/** Caches the metric settings of all applications, and registers their selectors with the store. Thread-safe. */
 final class SettingsFollower {
     private static final Logger LOG = LoggerFactory.getLogger(SettingsFollower.class);
     private static final String OWNER = "settings";
@@ -49,7 +49,7 @@ final class SettingsFollower {
         return settings;
     }
 
-    /** Reads them anew; a look that fails changes nothing. */
+    /** Reloads the settings asynchronously. A failed reload keeps the previous settings. */
     void look() {
         if (!reading.compareAndSet(false, true)) return;
         // Compiling the label patterns can take seconds.

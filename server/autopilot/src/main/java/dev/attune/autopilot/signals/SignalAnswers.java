@@ -41,7 +41,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Answers, on the leader, what people ask about signals. Callable from any thread. */
+/** Handles metric queries on the leader. Thread-safe. */
 final class SignalAnswers implements Function<Bytes, Bytes> {
     private static final long TILE_MILLIS = 3_600_000;
     private static final int POINTS_MAX = 720;
@@ -94,7 +94,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
                 since(scope));
     }
 
-    /** Has questions of a kind answered by somebody else. */
+    /** Registers the handler of another kind of query. */
     void add(String kind, BiFunction<SignalScope, JsonNode, ObjectNode> answer) {
         others.put(kind, answer);
     }
@@ -111,7 +111,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         return since == Long.MAX_VALUE ? null : time(since);
     }
 
-    /** Series of one metric, put together. */
+    /** A summary of all series of one metric. */
     private static final class Metric {
         String kind = "";
         int series;
@@ -179,7 +179,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         boolean alone = asked.path("by").asText("").equals("instance");
         String since = since(scope);
         return signals.ask(scope, now, view -> {
-            // People want to see what one instance says, too.
+            // Users also want a result if only one instance has data.
             Quality quality = new Quality(Quality.DEFAULT.coverageMin(), 1);
             SignalQuery query = new SignalQuery(view.store(), view.fleet(), quality, now);
             QueryResponse.Result total = evaluate(expression, query, window, points);
@@ -201,7 +201,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         });
     }
 
-    /** Who is connected, and who is not and sends what the expression reads. */
+    /** Returns the connected instances, and the other senders of the expression's metrics. */
     private static Set<String> instances(LeaderSignalStore.View view, Expression expression) {
         Set<String> metrics =
                 expression.selectors().stream().map(Selector::metric).collect(Collectors.toSet());

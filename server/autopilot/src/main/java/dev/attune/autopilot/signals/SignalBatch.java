@@ -9,7 +9,7 @@ import dev.attune.model.wire.Encoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one sender sent at once. */
+/** The measurements and log lines of one report from one sender. */
 public record SignalBatch(SignalOrigin source, List<Measurement> measurements, List<LogLine> lines) {
     private static final int BATCHES_MAX = 10_000;
     // Includes the origin, and the tasks that process the batch.
@@ -55,7 +55,7 @@ public record SignalBatch(SignalOrigin source, List<Measurement> measurements, L
         return batches;
     }
 
-    /** In parts of at most so many measurements and lines, so that each is a bounded message. */
+    /** Splits batches into parts of at most {@code most} measurements and lines each, to limit the message size. */
     static List<SignalBatch> split(List<SignalBatch> batches, int most) {
         List<SignalBatch> parts = new ArrayList<>();
         for (SignalBatch each : batches) {

@@ -31,8 +31,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signals on one node. The leader keeps them; any other node hands what it takes to the leader and passes its answer on, so
- * a sender is told what became of its signals and is slowed down when they are too many. The bytes in progress at a node are limited by its memory budget.
+ * Metric ingestion on one node. The leader stores the metrics. Any other node forwards them to the leader and relays
+ * the response, so a sender learns the result and gets backpressure. The node's memory budget limits the bytes in
+ * progress.
  */
 public final class SignalNode {
 
@@ -60,10 +61,10 @@ public final class SignalNode {
     private long pendingBytes;
 
     /**
-     * What a node's signals stand on.
+     * The dependencies of metric ingestion.
      *
-     * @param workers runs what takes a moment
-     * @param timer short tasks; must not block
+     * @param workers runs longer tasks
+     * @param timer runs short tasks, which must not block
      * @param status this member's view of the log
      */
     public record Dependencies(
@@ -94,15 +95,17 @@ public final class SignalNode {
         settings = new SettingsFollower(new KeyspaceClient(dependencies.keyspace()), signals, dependencies.workers());
     }
 
-    /** What this node keeps while it leads. */
+    /** Returns the metrics that this node stores while it is the leader. */
     public LeaderSignalStore signals() {
         return signals;
     }
 
-    /** An address at which an instance says that it exposes signals. */
+    /** The metrics endpoint of an instance. */
     public record Exposed(SignalScope scope, String instance, String address) {}
 
-    /** Where signals are to be fetched at the moment: what was configured, and what instances say where that is wanted. */
+    /**
+     * Returns the current scrape targets: the configured ones, and those from instance labels where that is enabled.
+     */
     public List<Exposed> exposed() {
         List<Exposed> all = new ArrayList<>();
         settings.settings().forEach((scope, each) -> {
@@ -123,7 +126,7 @@ public final class SignalNode {
         return dependencies.clock();
     }
 
-    /** Begins to listen to other members and to look who leads; once. */
+    /** Starts serving other members and polling for leadership. Must be called once. */
     public void start() {
         peers.serve(new SignalPeers.Answers() {
             @Override
@@ -158,7 +161,7 @@ public final class SignalNode {
         look();
     }
 
-    /** Notes whether this node leads, and does what is due once a step. */
+    /** Reacts to a change of leadership, and runs the tasks that are due once per step. */
     private void look() {
         boolean leads = dependencies.status().get().isLeader();
         long now = dependencies.clock().millis();
@@ -179,7 +182,7 @@ public final class SignalNode {
         dependencies.workers().execute(() -> signals.step(dependencies.clock().millis()));
     }
 
-    /** Takes batches whose senders were authorised; otherwise as {@link SignalService#take}. */
+    /** Ingests batches whose senders are already authorized. Otherwise like {@link SignalService#take}. */
     public CompletableFuture<IngestResult> take(List<SignalBatch> batches, long bytes) {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {
@@ -236,7 +239,7 @@ public final class SignalNode {
         return leader.get();
     }
 
-    /** Parts put together to messages of bounded size. */
+    /** Packs parts into messages of limited size. */
     private static List<byte[]> calls(List<SignalBatch> parts) {
         List<byte[]> calls = new ArrayList<>();
         int from = 0;
@@ -259,7 +262,7 @@ public final class SignalNode {
                 bytes, () -> signals.take(batches.get(), dependencies.clock().millis()));
     }
 
-    /** Does something with what was received, on a thread that may take its time; {@code bytes} count as under way. */
+    /** Runs a task on a worker thread, and counts {@code bytes} against the limit of work in progress meanwhile. */
     <T> CompletableFuture<T> working(long bytes, Supplier<T> work) {
         return admitted(bytes, () -> CompletableFuture.supplyAsync(work, dependencies.workers()));
     }
@@ -290,12 +293,14 @@ public final class SignalNode {
         pending.resize(Math.min(pendingBytes, pending.limit() / 2));
     }
 
-    /** Has questions of a kind, which are JSON objects with {@code ask}, answered so on the leader. */
+    /** Registers the leader's handler for the queries whose {@code ask} field is {@code kind}. */
     public void answer(String kind, BiFunction<SignalScope, JsonNode, ObjectNode> answer) {
         answers.add(kind, answer);
     }
 
-    /** Has the leader answer a question: a JSON object with {@code ask}, {@code environment}, {@code application}. */
+    /**
+     * Runs a query on the leader. It is a JSON object with {@code ask}, {@code environment} and {@code application}.
+     */
     public CompletableFuture<Bytes> ask(Bytes question) {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {

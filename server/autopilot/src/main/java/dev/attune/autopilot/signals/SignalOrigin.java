@@ -10,15 +10,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where signals come from, as far as the receiving node knows. That the caller may speak for the application was
- * checked there.
+ * The sender of a report, as far as the receiving node knows. That node has already checked the caller's permission for
+ * the application.
  *
- * @param instance the id that the sender names itself by; empty when it names none
- * @param attributes by which it may be recognised when no instance has that id, such as {@code host.name}
- * @param door the way it came: {@code sdk}, {@code otlp}, {@code jsonl} or {@code scrape}
+ * @param instance the id that the sender reports; empty if it reports none
+ * @param attributes identify the sender if no instance has that id, such as {@code host.name}
+ * @param door the protocol: {@code sdk}, {@code otlp}, {@code jsonl} or {@code scrape}
  */
 public record SignalOrigin(SignalScope scope, String instance, SortedMap<String, String> attributes, String door) {
-    /** Most attributes that are looked at. */
+    /** The maximum number of attributes. Further ones are dropped. */
     public static final int ATTRIBUTES_MAX = 32;
 
     private static final int LENGTH_MAX = 256;

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** What members ask of the leader about signals: to take some, or to answer a question. Nothing is forwarded twice. */
+/** The peer calls with which members forward metrics and queries to the leader. A call is never forwarded twice. */
 final class SignalPeers {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -26,7 +26,7 @@ final class SignalPeers {
         this.channel = channel;
     }
 
-    /** Who answers the calls of others. */
+    /** Handles the calls of other members. */
     interface Answers {
         /** Stores batches. They wait in encoded form, which is many times smaller. */
         CompletableFuture<IngestResult> take(Decoder batches);

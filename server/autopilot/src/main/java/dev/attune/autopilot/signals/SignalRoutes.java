@@ -20,7 +20,7 @@ import dev.attune.services.files.FileRequests;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
-/** What is measured, over HTTP. Any node answers, by asking the one that leads. */
+/** The REST routes for metrics, log templates and deployments. Any node serves them by querying the leader. */
 public final class SignalRoutes implements Routes {
     private static final String DEPLOYMENTS = "/api/v1/envs/{env}/apps/{app}/deployments";
     private static final String SIGNALS = "/api/v1/envs/{env}/apps/{app}/signals";

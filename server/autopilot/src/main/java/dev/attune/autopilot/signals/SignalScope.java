@@ -3,7 +3,7 @@ package dev.attune.autopilot.signals;
 import dev.attune.model.config.Names;
 import java.util.Comparator;
 
-/** Whose signals are kept together: an application in an environment. */
+/** An application in an environment. Metrics are stored per scope. */
 public record SignalScope(String environment, String application) implements Comparable<SignalScope> {
     private static final Comparator<SignalScope> ORDER =
             Comparator.comparing(SignalScope::environment).thenComparing(SignalScope::application);
@@ -18,7 +18,7 @@ public record SignalScope(String environment, String application) implements Com
         return ORDER.compare(this, other);
     }
 
-    /** {@code environment/application}. */
+    /** Returns {@code environment/application}. */
     @Override
     public String toString() {
         return environment + "/" + application;

@@ -17,8 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Signals for callers, who report for the applications that they may report for, and ask about those that they may read. Any
- * node serves any call, by asking the one that leads; answers are JSON. Callable from any thread; a method that returns no future blocks.
+ * Ingests and queries metrics, after checking the caller's permission for the application. Any node serves any call, by
+ * forwarding to the leader. Query results are JSON. Thread-safe. Of the instance methods, those that return no future
+ * block.
  */
 public final class SignalService {
     private final SignalNode node;
@@ -44,28 +45,30 @@ public final class SignalService {
         return node.take(batches, bytes);
     }
 
-    /** Whether the caller's signals of the application would be taken. */
+    /** Returns whether the caller may report metrics for the application. */
     public static boolean mayReport(Principal caller, SignalScope scope) {
         return caller.rights().allows(Verb.REPORT, scope.environment(), scope.application(), "");
     }
 
-    /** Reads what a caller sent, on a thread that may take its time; {@code bytes} count as under way meanwhile. */
+    /**
+     * Parses a request on a worker thread, and counts {@code bytes} against the limit of work in progress meanwhile.
+     */
     public <T> CompletableFuture<T> reading(Principal caller, long bytes, Supplier<T> read) {
         caller.require(Permission.KNOWN);
         return node.working(bytes, read);
     }
 
-    /** The metrics of an application: those kept in steps, those only heard of, and what was dropped. */
+    /** Lists an application's metrics with and without history, and the counts of dropped samples. */
     public CompletableFuture<Bytes> metrics(Principal caller, SignalScope scope) {
         return ask(caller, Verb.READ, scope, "list", Json.object());
     }
 
     /**
-     * Evaluates an expression now.
+     * Evaluates an expression at the current time.
      *
-     * @param windowMillis how far its chart goes back
-     * @param points how many points the chart has
-     * @param by {@code instance} to have each one's value as well; empty for not
+     * @param windowMillis the time range of the chart
+     * @param points the number of points in the chart
+     * @param by {@code instance} to include each instance's value; otherwise empty
      */
     public CompletableFuture<Bytes> query(
             Principal caller, SignalScope scope, String expression, long windowMillis, long points, String by) {
@@ -79,22 +82,22 @@ public final class SignalService {
         return ask(caller, Verb.READ, scope, "query", question);
     }
 
-    /** The templates of an application's log lines; of one level, or of all when it is empty. */
+    /** Lists an application's log templates of one level, or of all levels if {@code level} is empty. */
     public CompletableFuture<Bytes> templates(Principal caller, SignalScope scope, String level) {
         return ask(caller, Verb.READ, scope, "templates", Json.object().put("level", level));
     }
 
-    /** Who sends signals, which instance each is, and what it applied. */
+    /** Lists the senders, with their instances and applied releases. */
     public CompletableFuture<Bytes> sources(Principal caller, SignalScope scope) {
         return ask(caller, Verb.READ, scope, "sources", Json.object());
     }
 
-    /** When another version of the application's own code was deployed, as far as the leader heard of it. */
+    /** Lists the deployments of the application's code that the leader knows of. */
     public CompletableFuture<Bytes> deployments(Principal caller, SignalScope scope) {
         return ask(caller, Verb.READ, scope, "deployments", Json.object());
     }
 
-    /** Notes that a version of the application's own code is being deployed. */
+    /** Records a deployment of the application's code. */
     public CompletableFuture<Bytes> deployed(Principal caller, SignalScope scope, String version) {
         return ask(caller, Verb.REPORT, scope, "deployed", Json.object().put("version", version));
     }
@@ -106,7 +109,7 @@ public final class SignalService {
         return node.ask(Json.write(question));
     }
 
-    /** What is kept and fetched of an application's signals. */
+    /** Returns the metric settings of an application. */
     public CompletableFuture<SignalSettings> settings(Principal caller, SignalScope scope) {
         require(caller, Verb.READ, scope);
         return reads.async()
@@ -115,7 +118,7 @@ public final class SignalService {
                         .orElse(SignalSettings.NONE));
     }
 
-    /** Replaces them; blocks, and returns the revision. Whoever names an address has the leader connect to it. */
+    /** Replaces the metric settings and returns the revision. Blocks. The leader connects to any target they name. */
     public long put(Principal caller, SignalScope scope, SignalSettings settings) {
         require(caller, Verb.ADMIN, scope);
         reads.requireFeatureIf(!settings.requests().isEmpty(), ClusterFeature.REQUEST_METRIC);

@@ -19,16 +19,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What an administrator decided about an application's signals. Lies at {@code signals/{environment}/{application}}.
+ * The metric settings of an application, set by an administrator. Stored at
+ * {@code signals/{environment}/{application}}.
  *
- * @param keep selectors of series that are kept whether or not anybody asks
- * @param targets addresses to fetch signals from, by instance id
- * @param label a label by which connected instances say where they expose signals: {@code :port/path}, at the ip
- *     that they name, so set it only where instances are trusted with where the leader connects; empty for not to look
- * @param requests the request metric for the default guards, as {@link RequestMetric#parse} reads it; empty for the usual names
+ * @param keep the selectors of series that are always recorded
+ * @param targets the addresses to scrape, by instance id
+ * @param label the label in which connected instances give their metrics endpoint as {@code :port/path}, at the IP
+ *     address that they report. Set it only if instances are trusted to choose where the leader connects. Empty to
+ *     disable this.
+ * @param requests the request metric for the default guards, as {@link RequestMetric#parse} reads it; empty for the
+ *     usual names
  */
 public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, String label, String requests) {
-    /** Nothing was decided. */
+    /** The default settings. */
     public static final SignalSettings NONE = new SignalSettings(List.of(), Collections.emptySortedMap(), "", "");
 
     private static final String FOLDER = "signals/";
@@ -95,7 +98,7 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
         return of(json);
     }
 
-    /** Reads what {@link #json} wrote; what is wrong is an {@code IllegalArgumentException}. */
+    /** Reads what {@link #json} wrote. Throws {@code IllegalArgumentException} for invalid settings. */
     static SignalSettings of(JsonNode json) {
         json.properties().forEach(each -> {
             if (!List.of("keep", "targets", "label", "requests").contains(each.getKey()))

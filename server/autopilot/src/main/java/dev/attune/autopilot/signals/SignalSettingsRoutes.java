@@ -14,7 +14,7 @@ import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
 import java.util.concurrent.CompletableFuture;
 
-/** What is kept and fetched of an application's signals, over HTTP. */
+/** The REST routes for an application's metric settings. */
 public final class SignalSettingsRoutes implements Routes {
     private static final String PATH = "/api/v1/envs/{env}/apps/{app}/signals/settings";
 

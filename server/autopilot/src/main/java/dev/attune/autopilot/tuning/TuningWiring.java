@@ -30,7 +30,7 @@ import dev.attune.services.rollouts.RolloutOperations;
 import java.time.Clock;
 import java.util.function.Supplier;
 
-/** Puts a node's tuning together. */
+/** Wires the tuning services and routes of a node. */
 public final class TuningWiring {
     private final TuningMetrics meters = new TuningMetrics();
     private final TuningHost host;
@@ -41,7 +41,7 @@ public final class TuningWiring {
     private final Decisions newest;
 
     /**
-     * What tuning needs.
+     * The dependencies of tuning.
      *
      * @param status this member's view of the log
      */
@@ -92,17 +92,17 @@ public final class TuningWiring {
         descriptions.mount(table);
     }
 
-    /** One look at what is due; to be called about once a second while this node leads, never twice at a time. */
+    /** Runs the policies that are due. Blocks. Call it about once a second on the leader, never concurrently. */
     public void turn() {
         host.turn();
     }
 
-    /** What policies ask people for. */
+    /** Returns the source of the proposals that await approval. */
     public Proposals proposals() {
         return proposals;
     }
 
-    /** What policies decided lately. */
+    /** Returns the source of recent decisions. */
     public Decisions decisions() {
         return newest;
     }

@@ -31,11 +31,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges the stages of guarded rollouts on the leader: once a step of the signals it looks at each that runs, and writes
- * what it thinks beside the rollout, together with what it rests on. The rollout's own coordinator acts on it.
+ * Evaluates the stages of guarded rollouts on the leader. Once per metric step it checks each running rollout, and
+ * stores the verdict and its evidence next to it. The rollout's coordinator acts on the verdict.
  *
- * <p>What it remembers, such as when a stage began, is soft: another leader begins the stage's comparison anew, without
- * what was measured before, and compares the groups directly. Looks never overlap.
+ * <p>Its state, such as the start of a stage, is not durable. A new leader restarts the stage's comparison without the
+ * earlier metrics, and compares the groups directly. Checks must not overlap.
  */
 public final class CanaryAnalyzer {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryAnalyzer.class);
@@ -49,10 +49,10 @@ public final class CanaryAnalyzer {
     private List<RolloutRecord> runningBefore = List.of();
 
     /**
-     * What it stands on.
+     * The dependencies of canary analysis.
      *
-     * @param unfinished the rollouts that run
-     * @param workers runs what takes a moment
+     * @param unfinished returns the running rollouts
+     * @param workers runs longer tasks
      */
     public record Dependencies(
             KeyspaceClient reads,
@@ -68,7 +68,7 @@ public final class CanaryAnalyzer {
         this.times = times;
     }
 
-    /** Looks at every rollout that runs; to be called about once a second while this node leads. */
+    /** Checks every running rollout. Call it about once a second while this node is the leader. */
     public CompletableFuture<Void> look() {
         return dependencies.unfinished().get().thenCompose(all -> {
             forget(all);
@@ -158,7 +158,7 @@ public final class CanaryAnalyzer {
                 });
     }
 
-    /** Only for the step that was looked at: the record is compared, so a verdict is never about another one. */
+    /** Stores a verdict only if the rollout record is unchanged, so that it never applies to another step. */
     private CompletableFuture<Void> write(Rollout rollout, StageWatch.Finding finding) {
         RolloutRecord record = rollout.record();
         String environment = record.environment();

@@ -14,12 +14,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who is compared with whom in a stage: the instances that it added are the canaries, those that still have the former
- * release are the baseline; who got the release in an earlier stage is on neither side. A stage that adds no instance
- * keeps the groups of the stage before it. Dropped and abstaining instances are in no group.
+ * The comparison groups of a stage. The instances that the stage added are the canaries, and those that still have the
+ * previous release are the baseline. Instances that got the release in an earlier stage are on neither side. A stage
+ * that adds no instance keeps the groups of the stage before it. Dropped and abstaining instances are in no group.
  *
  * @param byScope the sides, by application
- * @param canaries what became of the canaries
+ * @param canaries the status of the canaries
  */
 record ComparisonGroups(SortedMap<SignalScope, SortedMap<String, ComparisonSide>> byScope, Canaries canaries) {
     static ComparisonGroups of(RolloutRecord record, Map<InstanceRef, Target> all) {
@@ -66,13 +66,13 @@ record ComparisonGroups(SortedMap<SignalScope, SortedMap<String, ComparisonSide>
         return -1;
     }
 
-    /** Whether every canary has answered, one way or the other; also when the stage added nobody. */
+    /** Returns whether every canary has applied the release, rejected it or been lost; true without canaries. */
     boolean settled() {
         if (byScope.values().stream().noneMatch(each -> each.containsValue(ComparisonSide.CANARY))) return true;
         return canaries.acknowledged() + canaries.lost() + canaries.rejected() >= canaries.planned();
     }
 
-    /** How many are on a side of an application. */
+    /** Returns how many instances of an application are on a side. */
     long count(SignalScope scope, ComparisonSide side) {
         return byScope.getOrDefault(scope, new TreeMap<>()).values().stream()
                 .filter(each -> each == side)

@@ -12,7 +12,7 @@ import dev.attune.tuning.signal.Steps;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Reads the guards of rollouts. Safe to share between threads. */
+/** Parses and caches the guards of rollouts. Thread-safe. */
 public final class Guards {
 
     // A rollout reads the same text for each of its applications, and each retains the selectors.
@@ -25,7 +25,7 @@ public final class Guards {
         this.level = level;
     }
 
-    /** The guards of a text; what is no list of guards fails with {@code INVALID_ARGUMENT} and the place. */
+    /** Returns the guards of a text. An invalid text fails with {@code INVALID_ARGUMENT} and the error's position. */
     public List<GuardSpec> read(String text) {
 
         Source source = new Source(text, level.get());
@@ -49,7 +49,7 @@ public final class Guards {
                 .toList();
     }
 
-    /** The series that they read. */
+    /** Returns the selectors of the series that the guards read. */
     static List<Selector> selectors(List<GuardSpec> guards) {
         return guards.stream().flatMap(each -> each.selectors().stream()).toList();
     }

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * When progressive rollouts ran over each application, guarded or not, as this node saw while it led: the very time of
- * which it keeps signals. Safe to share between threads.
+ * Tracks when progressive rollouts, guarded or not, ran on each application. It covers the time in which this node was
+ * the leader, which is also the time for which it has metrics. Thread-safe.
  */
 public final class RolloutTimes {
-    /** As long as signals are kept in steps. */
+    /** Equals the default retention of metrics at full resolution. */
     private static final long KEPT_MILLIS = 4L * 3_600_000;
 
     /** Requests that began under a harmful release still time out, and are reported, after its rollback. */
@@ -38,7 +38,7 @@ public final class RolloutTimes {
         marginMillis = Math.max(1_000, steps.millis());
     }
 
-    /** Notes which rollouts run now. */
+    /** Records the rollouts that are running now. */
     synchronized void note(List<Rollout> running, long nowMillis) {
         for (Rollout each : running) {
             RolloutRecord record = each.record();
@@ -70,14 +70,14 @@ public final class RolloutTimes {
     }
 
     private void note(SignalScope scope, RolloutRecord record, long nowMillis) {
-        // One that waited for others began later than it was made.
+        // A rollout that waited for others started later than it was created.
         long seen = Math.max(nowMillis - marginMillis, Math.min(record.times().createdMillis(), nowMillis));
         Span first = new Span(seen, nowMillis + marginMillis);
         spans.computeIfAbsent(scope, none -> new TreeMap<>())
                 .merge(record.number(), first, (known, now) -> new Span(known.fromMillis(), now.toMillis()));
     }
 
-    /** When rollouts other than {@code rollout} ran over an application; 0 for all of them. */
+    /** Returns when rollouts other than {@code rollout} ran on an application. Pass 0 to include all. */
     synchronized Disturbances over(SignalScope scope, long rollout) {
         TreeMap<Long, Span> known = spans.get(scope);
         if (known == null) return Disturbances.NONE;

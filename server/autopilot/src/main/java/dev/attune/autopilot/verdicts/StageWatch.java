@@ -37,15 +37,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Follows the stages of one guarded rollout. One thread at a time. */
+/** Monitors the stages of one guarded rollout. Not thread-safe. */
 final class StageWatch {
-    /** Error templates say nothing before logs have been counted for so long: until then all of them are new. */
+    /** Error templates are ignored until logs have been counted for this long, because at first all of them are new. */
     private static final int WARM_STEPS = 6;
 
-    /** Nothing that was measured for less is called fine, however short a stage may be. */
+    /** The minimum number of steps for a stage to pass, however short the stage is configured to be. */
     private static final int PASS_STEPS_MIN = 6;
 
-    /** So near a deployment nobody can tell which of the two changed what. */
+    /** Within this time of a deployment, its effect cannot be distinguished from that of the release. */
     private static final long BESIDE_MILLIS = 600_000;
 
     private final LeaderSignalStore signals;
@@ -73,13 +73,13 @@ final class StageWatch {
     }
 
     /**
-     * What was found.
+     * The result of a check.
      *
-     * @param evidence what it rests on, as JSON
+     * @param evidence the data behind the verdict, as JSON
      */
     record Finding(dev.attune.rollout.record.VerdictRecord verdict, Bytes evidence) {}
 
-    /** Looks; nothing while the canaries are still answering, or when nothing was measured since the last look. */
+    /** Evaluates the stage. Returns empty while canaries have yet to respond, or if this step was already checked. */
     Optional<Finding> look(Rollout rollout, long nowMillis) {
         RolloutRecord record = rollout.record();
         ComparisonGroups sides = ComparisonGroups.of(record, rollout.targets());
@@ -133,7 +133,7 @@ final class StageWatch {
             lookedStep = Long.MIN_VALUE;
             return;
         }
-        // What a count showed in one stage is evidence in the next.
+        // The evidence of a counting guard carries over to the next stage.
         earlier.putAll(inStage);
         inStage.clear();
         stage = record.at().stage();
@@ -147,12 +147,12 @@ final class StageWatch {
         compared.forEach((scope, cohorts) -> {
             signals.want(scope, owner, Guards.selectors(guards), List.of());
             signals.compare(scope, cohorts);
-            // The canaries may have had the release for a moment when this is seen first.
+            // The canaries may already have the release when the stage is first seen here.
             signals.watchErrors(scope, owner, cohorts, record.times().phaseMillis());
         });
     }
 
-    /** Ends what was begun with the signals. */
+    /** Removes this rollout's selectors, comparison and error counts from the metric store. */
     void close(long nowMillis) {
         compared.keySet().forEach(scope -> {
             signals.want(scope, owner, List.of(), List.of());
@@ -228,7 +228,7 @@ final class StageWatch {
         return verdict == Verdict.OK ? Judgement.PASSED : Judgement.UNDECIDED;
     }
 
-    /** The strongest evidence of a change for the worse. */
+    /** Returns the strongest evidence of a regression among the guards. */
     private static double score(StageVerdict verdict) {
         double score = 0;
         for (GuardVerdict each : verdict.tiles())

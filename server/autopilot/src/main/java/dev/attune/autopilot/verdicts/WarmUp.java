@@ -30,11 +30,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Whether enough is known to judge by guards: a comparison needs what the instances measured before the change, while no
- * other rollout made some of them differ. What is asked for is kept from then on, for a day, so that who is refused can try again a little later.
+ * Checks that there is enough history to evaluate guards. A comparison needs the instances' metrics from before the
+ * change, at times when no other rollout made them differ. The guards' series are recorded for a day from the check on,
+ * so that a refused caller can retry a little later.
  */
 public final class WarmUp implements GuardCheck {
-    /** Points before the change that half of the instances, and two, must have of each level. */
+    /** The points before the change that each expression needs, on half of the instances and at least two. */
     static final int POINTS_MIN = 30;
 
     private static final long KEPT_MILLIS = 24L * 3_600_000;
@@ -94,7 +95,7 @@ public final class WarmUp implements GuardCheck {
             LeaderSignalStore.View view, List<GuardSpec> specs, Disturbances disturbances) {
         ObjectNode json = Json.object();
         ArrayNode cold = json.putArray("cold");
-        // Without instances nobody can be compared, and nothing can go wrong.
+        // Without instances there is nothing to compare, and nothing can go wrong.
         if (view.fleet().size() == 0) return json;
         ArrayNode unknown = json.putArray("unknown");
         SentMetrics sent = view.store().metricNames(view.nowMillis());
@@ -118,8 +119,8 @@ public final class WarmUp implements GuardCheck {
     }
 
     /**
-     * How many of the points before a change at {@code nowMillis} are known and were not disturbed, of the better half of
-     * the instances: the fewest there. Others may be young, and are left out of the comparison.
+     * Returns how many known, undisturbed points before a change at the view's time at least half of the instances
+     * have. The other instances may be young, and are left out of the comparison.
      */
     private static int countPointsBefore(
             LeaderSignalStore.View view, GuardSpec.Level guard, Disturbances disturbances) {

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a key was over time, by whom and why: what people released beside what policies decided. */
+/** Builds the timeline of a key from its releases and the decisions of its policies, with authors and reasons. */
 public final class KeyTimelineService {
     private static final int RELEASES_MAX = 200;
 
@@ -56,7 +56,7 @@ public final class KeyTimelineService {
         }
     }
 
-    /** The newest entries, oldest first. Fails with {@code NOT_FOUND}. */
+    /** Returns the newest entries, oldest first. Fails with {@code NOT_FOUND} if the file does not exist. */
     public KeyTimeline of(Principal caller, Coordinate file, String key, int limit) {
         caller.require(file, Verb.READ);
         Optional<KeyValue> found = reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE);
@@ -78,7 +78,7 @@ public final class KeyTimelineService {
                 .toList();
     }
 
-    /** Only releases that changed the key. */
+    /** Returns the entries of the releases that changed the key. */
     private static List<Line> released(List<PolicyQueryService.Released> releases) {
         List<Line> lines = new ArrayList<>();
         PolicyQueryService.Released before = null;
@@ -130,7 +130,7 @@ public final class KeyTimelineService {
             List<Line> lines, PolicyId id, PolicyQueryService.Folded folded, TimelineSentences sentences) {
         PolicyQueryService.Shown shown = folded.newest();
         DecisionEntry.Said said = shown.entry().said();
-        // What was released stands among the releases.
+        // A decision that made a release is already listed as that release.
         if (shown.entry().made().release() == 0)
             lines.add(new Line(
                     shown.entry().atMillis(),

@@ -10,9 +10,9 @@ import dev.attune.services.autopilot.Decisions;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the policies of an application decided lately, for its timeline. */
+/** Lists the recent decisions of an application's policies, for its timeline. */
 public final class NewestDecisions implements Decisions {
-    /** Most decisions of one policy. */
+    /** The maximum number of decisions per policy. */
     private static final int DECISIONS_MAX = 200;
 
     private final PolicyQueryService views;

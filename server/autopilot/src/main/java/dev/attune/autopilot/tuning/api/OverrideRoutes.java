@@ -20,7 +20,7 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.tuning.policy.Action;
 import java.util.Map;
 
-/** Kill switches and pins over HTTP: what keeps automation off. Every node takes them. */
+/** The REST routes for kill switches and pins, which suspend automation. Every node serves them. */
 public final class OverrideRoutes implements Routes {
     private static final String CLUSTER = "/api/v1/tune/kill-switch";
     private static final String ENVIRONMENT = "/api/v1/envs/{env}/tune/kill-switch";

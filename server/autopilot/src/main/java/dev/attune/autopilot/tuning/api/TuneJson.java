@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Policies and decisions as the API shows them. */
+/** Converts policies and decisions to API responses. */
 final class TuneJson {
     private static final PolicyInfo.State NO_STATE =
             new PolicyInfo.State(null, null, null, null, null, null, null, null, null);
@@ -77,7 +77,7 @@ final class TuneJson {
                 app.snapshot().state(id).map(TuneJson::toState).orElse(NO_STATE));
     }
 
-    /** Why the policy decides nothing; empty when it does. */
+    /** Returns why the policy cannot be evaluated; empty if it can. */
     private static String problem(AppPolicies app, LoadedPolicy policy) {
         if (app.view().present(policy.target()).isEmpty()) return "there is no file " + policy.target();
         if (policy.climbs()) return "";

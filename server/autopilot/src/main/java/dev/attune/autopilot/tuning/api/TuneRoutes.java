@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Policies and their decisions over HTTP. */
+/** The REST routes for policies and their decisions. */
 public final class TuneRoutes implements Routes {
     private static final String ENVIRONMENT = "/api/v1/envs/{env}/tune";
     private static final String APPLICATION = "/api/v1/envs/{env}/apps/{app}/tune";
@@ -288,7 +288,7 @@ public final class TuneRoutes implements Routes {
             long number = Long.parseLong(request.path("decision"));
             if (number >= 1) return number;
         } catch (NumberFormatException e) {
-            // Told below, without repeating what was sent.
+            // Reported below, without echoing the input.
         }
         throw FileRequests.invalid("decision: not a number (expected: 1 or more)");
     }

@@ -10,7 +10,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The policies that ask for a change which people have to approve. */
+/** Lists the policies that have a proposal awaiting approval. */
 public final class WaitingPolicies implements Proposals {
     private final PolicyQueryService views;
     private final Clock clock;

@@ -13,19 +13,19 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What to do about a change that all instances have. Pure. */
+/** Decides whether to keep or roll back a change that all instances have. A pure function. */
 final class ChangeVerifier {
-    /** A controller that moves at every tick is judged in between, after so many times the usual time. */
+    /** If a controller moves at every tick, its changes are evaluated after this multiple of the verification time. */
     private static final int LONGEST = 10;
 
     private ChangeVerifier() {}
 
     /**
-     * What is thought of a change.
+     * The result of verifying a change.
      *
-     * @param what null while it is watched on
-     * @param reason in words
-     * @param known whether everything that was asked could be answered; only then a kept value is known to be good
+     * @param what the outcome; null while the change is still being monitored
+     * @param reason the explanation for users
+     * @param known whether every check had enough data; only then is a retained value known to be good
      */
     record Judgement(OutcomeEntry.@Nullable What what, String reason, boolean known) {
         boolean over() {

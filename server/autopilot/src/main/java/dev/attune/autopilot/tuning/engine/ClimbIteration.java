@@ -52,8 +52,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One climb in one turn: ends a trial whose end was decided, looks at one that runs, judges a value that all have taken, or
- * decides what to try when a tick is due. Does one of these at most; each is one transaction.
+ * One iteration of a hill climbing policy. It finishes a trial whose end was decided, checks a running trial, verifies
+ * a value that all instances adopted, or chooses the next trial if a tick is due. It does at most one of these, each in
+ * one transaction.
  */
 final class ClimbIteration {
     private final TuningServices services;
@@ -81,7 +82,7 @@ final class ClimbIteration {
         this.changes = new DecisionWriter(services, at, leadership);
     }
 
-    /** Follows the values in force from its first tick. */
+    /** Returns the initial memory. The first tick moves the search to the current values. */
     private ClimbMemory fresh() {
         TuningPolicy spec = policy.spec();
         double[] low =
@@ -121,7 +122,7 @@ final class ClimbIteration {
         return current.size() == policy.spec().keys().size() ? Optional.of(current) : Optional.empty();
     }
 
-    /** The rollout of a trial; null when it is not there any more. */
+    /** Returns the rollout of a trial; null if it no longer exists. */
     private static @Nullable Rollout rollout(TuningServices services, PolicyId id, PolicyState.Moving moving) {
         try {
             return services.rollouts().get(id.environment(), moving.rollout());
@@ -233,7 +234,7 @@ final class ClimbIteration {
         writer.decide(target, tick, handPins(target, tick.current()));
     }
 
-    /** The keys that a person moved from where the climb left them. */
+    /** Returns a pin for each key that a user has changed from the search's incumbent value. */
     private Map<String, ManualOverride> handPins(TargetFile target, List<Setting> current) {
         Map<String, ManualOverride> pins = new TreeMap<>();
         if (state.number() == 0) return pins;
@@ -264,7 +265,7 @@ final class ClimbIteration {
         if (!over && !mayNot && !around.due()) return;
         Optional<TargetFile> target = target();
         Optional<List<Setting>> current = target.flatMap(this::current);
-        // Its file or its key is gone.
+        // The file or the key no longer exists.
         if (current.isEmpty()) {
             writer.finish(moving, rollout, true, now);
             return;
@@ -282,7 +283,7 @@ final class ClimbIteration {
                         broken.isEmpty() ? measured : measured.broken(broken)));
     }
 
-    /** How the rollout ended by itself, or was ended; empty while it goes on. */
+    /** Returns why the trial's rollout was aborted, rolled back or lost; empty if it was not. */
     private static String broken(PolicyState.Moving moving, @Nullable Rollout rollout) {
         if (rollout == null) return "rollout " + moving.rollout() + " is not known any more";
         Phase phase = rollout.record().phase();
@@ -290,7 +291,7 @@ final class ClimbIteration {
         return back ? rollout.record().reason() + " (rollout " + moving.rollout() + ")" : "";
     }
 
-    /** Why the trial says nothing any more; empty when it does. */
+    /** Returns why the trial's data is invalid; empty if it is valid. */
     private String spoilt(PolicyState.Moving moving, @Nullable Rollout rollout, ClimbMemory memory) {
         if (!policy.version().equals(moving.trial())) return "the policy was changed";
         long since = Math.max(leadership.sinceMillis(), services.signals().sinceMillis());
@@ -332,7 +333,7 @@ final class ClimbIteration {
                         .trying(sides(fleet, rollout), memory.trialSinceMillis(), trial.appliedMillis(), now));
     }
 
-    /** Who has the candidate, and who has what was before; who came since is on neither side. */
+    /** Assigns each instance to the trial group or the baseline. Instances that joined later are on neither side. */
     private ConnectedInstances sides(ConnectedInstances connected, Rollout rollout) {
         SortedMap<String, ComparisonSide> sides = new TreeMap<>();
         for (String each : connected.cohorts().keySet()) {
@@ -343,7 +344,7 @@ final class ClimbIteration {
         return new ConnectedInstances(sides);
     }
 
-    /** Takes back the trial of a climb that is there no more. */
+    /** Aborts the trial of a policy that was deleted or no longer uses hill climbing. */
     static void orphaned(TuningServices services, LeaderTerm leadership, TuningSnapshot snapshot, PolicyId id) {
         PolicyState state = snapshot.state(id).orElseThrow();
         PolicyState.Moving moving = state.moving();

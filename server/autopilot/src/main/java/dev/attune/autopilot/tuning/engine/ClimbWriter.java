@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what a climb decides, and its trials. A trial begins in the transaction of its decision. Its end is
- * decided in one transaction and carried out by the rollout's own commands, again at each turn until the rollout has ended;
- * so whoever leads ends what another leader had decided.
+ * Applies the decisions of a hill climbing policy. A trial starts in the transaction of its decision. Its end is
+ * decided in one transaction, and then applied with rollout commands that every iteration retries until the rollout has
+ * ended. A new leader therefore completes what the previous one decided.
  */
 final class ClimbWriter {
     private static final Logger LOG = LoggerFactory.getLogger(ClimbWriter.class);
@@ -51,9 +51,9 @@ final class ClimbWriter {
     }
 
     /**
-     * Decides and writes.
+     * Makes a decision and commits it.
      *
-     * @param handPins the pins that a person's changes of keys earn them
+     * @param handPins the pins to create for keys that a user has changed
      */
     void decide(TargetFile file, ClimbTick tick, Map<String, ManualOverride> handPins) {
         Climber climber = at.policy().climber();
@@ -120,7 +120,7 @@ final class ClimbWriter {
         return log.entry(decision.tick().nowMillis(), null, said, decision.toBytes());
     }
 
-    /** What was decided before is seen again at the next turn, so a command that fails is no loss. */
+    /** Ignores a failure, because the decision is stored and the next iteration retries the command. */
     private void command(PolicyState.Moving moving, RolloutControl.Kind kind, String reason) {
         PolicyId id = at.policy().id();
         try {
@@ -132,10 +132,10 @@ final class ClimbWriter {
     }
 
     /**
-     * Sees to it that a trial whose end was decided does end, and notes it once it has.
+     * Drives a trial to the end that was decided, and records the outcome once its rollout has ended.
      *
-     * @param rollout nothing when it is not there any more
-     * @param forbidden whether nothing may be changed now
+     * @param rollout null if it no longer exists
+     * @param forbidden whether changes are currently forbidden
      */
     void finish(PolicyState.Moving moving, @Nullable Rollout rollout, boolean forbidden, long now) {
         DecisionEntry.Said last = at.state().last();
@@ -149,7 +149,7 @@ final class ClimbWriter {
         boolean onTrial = record != null
                 && (record.phase() == Phase.PENDING
                         || (record.phase() == Phase.STAGE && record.at().stage() == 0));
-        // What goes out or back already does so by the rollout's own rules.
+        // A rollout that is already being promoted or rolled back continues on its own.
         if (!onTrial) return;
         if (won && !forbidden) {
             command(moving, RolloutControl.Kind.PROMOTE, "it was better");
@@ -170,13 +170,13 @@ final class ClimbWriter {
             next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now);
             services.meters().reverted(at.policy().id());
         } else if (end.committed()) {
-            // A person promoted it; it is climbed from there.
+            // A user promoted it, so the search continues from that value.
             what = OutcomeEntry.What.OVERTAKEN;
         }
         TransactionBuilder transaction = changes.begin(next);
         String sentence = "Rollout " + moving.rollout() + " ended: " + end.words() + ".";
         if (won && !end.committed()) changes.alert(transaction, TuningAlert.Kind.REVERT, sentence);
-        // Whether it is kept is said once it was watched.
+        // If the value is being verified, the outcome is recorded after that.
         if (next.verifying() == null) changes.note(transaction, decisions, what, sentence, 0);
         changes.run(transaction);
     }

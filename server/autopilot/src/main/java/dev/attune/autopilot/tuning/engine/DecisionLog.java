@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what the leader decides for a policy, with what goes with it: budgets, pins, questions to people. */
+/** Writes the leader's decisions for a policy, together with their budgets, pins and approval requests. */
 final class DecisionLog {
     private static final long ASKED_MILLIS = 1_800_000;
-    /** Decisions of a policy that are kept: so many, and for so long. */
+    /** The retention of a policy's decisions: limits on their number, and the time span to cover. */
     private static final long KEPT_MAX = 2_000;
 
     private static final long KEPT_MIN = 100;
@@ -47,12 +47,12 @@ final class DecisionLog {
         this.changes = PolicyChanges.byPolicy(services, at, leadership);
     }
 
-    /** What the policy changes with its decisions. */
+    /** Returns the writer of the policy's changes. */
     PolicyChanges changes() {
         return changes;
     }
 
-    /** The next decision, before it has changed anything. */
+    /** Creates the entry of the next decision, without an effect yet. */
     DecisionEntry entry(long nowMillis, DecisionEntry.@Nullable Measured model, DecisionEntry.Said said, Bytes record) {
         return new DecisionEntry(
                 at.state().number() + 1,
@@ -74,7 +74,7 @@ final class DecisionLog {
         return at.policy().spec().rhythm().steps().scale(PolicyHealth.PROBLEM_AFTER_MILLIS);
     }
 
-    /** Adds a decision; older ones are forgotten. */
+    /** Adds a decision to the transaction, and deletes those beyond the retention. */
     void add(TransactionBuilder transaction, DecisionEntry entry) {
         transaction
                 .when(Compare.absent(TuneKeys.decision(id, entry.number())))
@@ -96,10 +96,10 @@ final class DecisionLog {
     }
 
     /**
-     * The transaction of a decision that changes no key by itself.
+     * Starts the transaction of a decision that does not itself change a key.
      *
-     * @param asks whether people are asked for the change
-     * @param handPins the pins that a person's changes of keys earn them
+     * @param asks whether the decision requests approval
+     * @param handPins the pins to create for keys that a user has changed
      */
     TransactionBuilder begin(
             DecisionEntry entry, PolicyState next, boolean asks, Map<String, ManualOverride> handPins) {
@@ -121,20 +121,20 @@ final class DecisionLog {
         return transaction;
     }
 
-    /** What people are asked from then on. */
+    /** Returns the approval request that is open after this decision; null for none. */
     private static PolicyState.@Nullable Asked open(PolicyState next, DecisionEntry entry, boolean asks) {
         PolicyState.Asked open = next.asked();
         DecisionEntry.Said said = entry.said();
         boolean over = open != null
                 && (open.untilMillis() <= entry.atMillis() || !open.from().equals(said.from()));
-        // A climb that does something else wants another step.
+        // For hill climbing, any other decision makes the requested trial obsolete.
         if (over || (next.climbs() && !asks)) open = null;
         if (!asks || (open != null && open.to().equals(said.to()))) return open;
         return new PolicyState.Asked(
                 entry.number(), said.from(), said.to(), entry.atMillis() + ASKED_MILLIS, List.of());
     }
 
-    /** A change for all costs one of the application's, and one of the environment's. */
+    /** Charges a change of all instances to the budgets of the application and the environment. */
     void spend(TransactionBuilder transaction, long nowMillis) {
 
         spend(transaction, TuneKeys.budget(id.environment(), id.application()), at.applicationBudget(nowMillis));
@@ -147,13 +147,13 @@ final class DecisionLog {
         transaction.when(at.snapshot().unchanged(key)).put(key, out.toBytes());
     }
 
-    /** Writes a decision that was begun. */
+    /** Commits a transaction from {@link #begin}. */
     void write(TransactionBuilder transaction, DecisionEntry entry) {
         changes.run(transaction);
         services.meters().decided(id, entry.said());
     }
 
-    /** Why the server will not have such a release; empty when it may have it a moment later. */
+    /** Returns the reason if a failure is a permanent refusal of the release; empty if a retry may succeed. */
     static String refusedFor(Throwable failure) {
         Throwable cause = failure;
         if (!(cause instanceof AttuneException known)) return "";

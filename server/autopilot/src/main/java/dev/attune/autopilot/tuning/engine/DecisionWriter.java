@@ -37,9 +37,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what a policy decides: the record, what it changes and what the policy remembers are one transaction, which
- * compares the leader's term, the policy's state, and, where something is changed, every switch and pin that could forbid
- * it. One that is refused leaves nothing, and the next turn looks anew.
+ * Applies the decisions of a policy. The record, the change and the policy's state are written in one transaction. It
+ * is conditional on the leader's term and the policy's state and, for a change, on every kill switch and pin that could
+ * forbid it. A failed transaction writes nothing, and the next iteration evaluates the policy again.
  */
 final class DecisionWriter {
     private final TuningServices services;
@@ -57,9 +57,9 @@ final class DecisionWriter {
     /**
      * A tick that is due.
      *
-     * @param model that was measured, when the policy needs one
-     * @param file that holds the key
-     * @param handPin the pin that a person's change of the key earns it
+     * @param model the profiled model; null without a profile
+     * @param file the file that contains the key
+     * @param handPin the pin to create if a user has changed the key
      */
     record DueTick(
             Decider decider,
@@ -86,9 +86,9 @@ final class DecisionWriter {
     }
 
     /**
-     * Decides and writes.
+     * Makes a decision and commits it.
      *
-     * @param owner names the policy that may set the key before this one does; empty when none
+     * @param owner returns the policy that takes precedence for the key; empty for none
      */
     void decide(DueTick due, Function<Decision, String> owner) {
         Memory memory = at.state().remembered();
@@ -153,7 +153,7 @@ final class DecisionWriter {
         Map<String, ManualOverride> pins = new TreeMap<>();
         due.handPin().ifPresent(pin -> pins.put(at.policy().key(), pin));
         PolicyState.Verifying watched = at.state().verifying();
-        // What a person set is not judged, and never taken back.
+        // A value that a user set is not verified, and never rolled back.
         PolicyState next = pins.isEmpty() ? after : after.verifying(null);
         boolean asks = decision.outcome() == Outcome.AWAIT_APPROVAL;
         TransactionBuilder transaction = log.begin(entry, next, asks, pins);
@@ -183,7 +183,7 @@ final class DecisionWriter {
                     .offValue()
                     .filter(decision.guards().to()::sameAs)
                     .isPresent()) changes.alert(transaction, TuningAlert.Kind.FLAG_OFF, said.sentence());
-            // A relief of a hard goal in danger costs no budget, as in the chain of guards.
+            // An urgent change costs no budget, as in GuardChain.
             if (!urgent) log.spend(transaction, entry.atMillis());
             changes.audit(transaction, "tune.apply", said.key(), said.sentence());
         });
@@ -226,7 +226,7 @@ final class DecisionWriter {
                 || (wasLost && missed > 0);
     }
 
-    /** Ends the watch over a change that all instances have: it is kept, or taken back. */
+    /** Ends the verification of a change that all instances have, by keeping it or rolling it back. */
     void conclude(PolicyState.Verifying watched, ChangeVerifier.Judgement judged, TargetFile file, long now) {
         String key = at.key();
         String value = file.setting(key).orElseThrow().text();
@@ -251,7 +251,7 @@ final class DecisionWriter {
         PolicyId id = at.policy().id();
         boolean forbidden = !at.snapshot().killed(id, now).isEmpty()
                 || !at.snapshot().pinned(id, key, now).isEmpty();
-        // Nothing acts past a kill switch or a pin; a rollout that holds the file ends soon.
+        // A kill switch or a pin also prevents a rollback. A rollout that locks the file ends soon.
         if (forbidden || at.view().lockedBy(file.file()) != 0) return;
         String sentence = id.name() + " takes " + key + " back from " + value + " to " + watched.before() + ", as "
                 + judged.reason() + ".";
@@ -260,7 +260,7 @@ final class DecisionWriter {
         services.meters().reverted(id);
     }
 
-    /** Notes how the rollout of a change ended, once it has. */
+    /** Records the outcome of a change's rollout, if that has ended. */
     void settle(PolicyState.Moving moving, long now) {
         Optional<KeyValue> found =
                 services.reads().one(RolloutKeys.record(at.view().environment(), moving.rollout()), ReadLevel.STALE);

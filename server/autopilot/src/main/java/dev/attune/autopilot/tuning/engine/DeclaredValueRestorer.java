@@ -69,7 +69,7 @@ final class DeclaredValueRestorer {
     private String describeStop(PolicyId id) {
         PolicyState state = snapshot.states().get(id);
         LoadedPolicy policy = app.find(id.name()).orElse(null);
-        // Of a deleted policy only the state is left, which does not tell a threshold from one that turned a flag off.
+        // Only the state of a deleted policy is left. It does not show whether a threshold turned a flag off.
         if (policy == null)
             return state != null
                             && app.isComplete()

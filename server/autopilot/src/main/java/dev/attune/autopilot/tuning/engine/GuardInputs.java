@@ -24,10 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What holds for a policy in one turn besides what it measured: whether it is due, what it may do, what the guards must know.
+ * The inputs of one policy iteration apart from metrics: whether a tick is due, the effective mode, and the inputs of
+ * the safety checks.
  *
- * @param nowMillis when
- * @param emergency whether the policy may act past the approvals and freezes of its environment
+ * @param emergency whether the policy may bypass the approvals and freezes of its environment
  */
 record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, boolean emergency) {
     private static final long HAND_PIN_MILLIS = 3_600_000;
@@ -45,7 +45,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 at.emergencyValue(nowMillis).filter(off -> !off.sameAs(current)).isPresent());
     }
 
-    /** Whether a tick begins that was not decided yet. */
+    /** Returns whether the current tick has no decision yet. */
     boolean due() {
         TuningPolicy spec = at.policy().spec();
         PolicyState state = at.state();
@@ -56,14 +56,14 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
         return state.number() == 0 || nowMillis / tickMillis > state.atMillis() / tickMillis;
     }
 
-    /** What the policy may do: where people approve changes, they approve these as well. */
+    /** Returns the effective mode. In an environment that requires approvals, automatic changes need them too. */
     Mode mode() {
         if (at.app().awaitsLevel(at.policy())) return Mode.RECOMMEND;
         Mode mode = at.policy().spec().mode();
         return mode == Mode.AUTO && !emergency && at.view().rules().approvals() > 0 ? Mode.APPROVE : mode;
     }
 
-    /** Why the leader does not know enough yet; empty when it does. */
+    /** Returns why the leader has not collected enough metrics yet; empty if it has. */
     String listening() {
         long ready = services.signals().sinceMillis();
         if (ready == Long.MAX_VALUE) return "this node stores no metrics";
@@ -72,10 +72,10 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     }
 
     /**
-     * What the guards must know, but for who owns the key.
+     * Returns the inputs of the safety checks, except for the owner of the key.
      *
-     * @param handPin that a person's change earns a key
-     * @param rollout of the policy itself; 0 for none
+     * @param handPin the pin to create if a user has changed a key
+     * @param rollout the policy's own rollout; 0 for none
      */
     GuardFacts facts(Optional<ManualOverride> handPin, GuardFacts.Binding binding, long rollout) {
         TuningSnapshot snapshot = at.snapshot();
@@ -102,7 +102,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 .budgets(at.applicationBudget(nowMillis), at.environmentBudget(nowMillis));
     }
 
-    /** Why a person keeps one of the keys; empty when nobody does. */
+    /** Describes the pin on one of the policy's keys; empty if there is none. */
     String pinned() {
         for (String each : at.policy().spec().keys()) {
             String pinned = at.snapshot().pinned(at.policy().id(), each, nowMillis);
@@ -111,13 +111,13 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
         return "";
     }
 
-    /** A person who changes a key that a policy owns keeps it for an hour. */
+    /** Returns a one-hour pin if a user has changed a key that a policy tunes. */
     Optional<ManualOverride> handPin(TargetFile target, boolean moved) {
         if (!moved || target.kind() == ReleaseKind.TUNING) return Optional.empty();
         return Optional.of(new ManualOverride(target.author(), nowMillis, nowMillis + HAND_PIN_MILLIS, "set by hand"));
     }
 
-    /** The policy that may set a key before this one may set it to {@code wish}; empty when this one may. */
+    /** Returns the policy that takes precedence over this one's proposal for a key; empty if there is none. */
     String owner(String key, String wish) {
         LoadedPolicy policy = at.policy();
         List<Claim> others = new ArrayList<>();

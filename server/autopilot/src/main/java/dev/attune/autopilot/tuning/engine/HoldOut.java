@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A change at once from which a fifth of the instances, at least two, is kept for a while, so that there is somebody to
- * compare with. It is a rollout of one stage, which the judge of rollouts may turn round, and which goes on when its
- * time is over.
+ * An immediate change that is temporarily withheld from a control group: a fifth of the instances, and at least two. It
+ * runs as a one-stage rollout, which canary analysis may roll back, and which completes when its time is up.
  */
 final class HoldOut {
     private static final int INSTANCES_MIN = 4;
@@ -31,15 +30,15 @@ final class HoldOut {
     private HoldOut() {}
 
     /**
-     * Whether a change is held from some.
+     * Returns whether a change uses a holdout.
      *
-     * @param urgent whether it relieves a hard goal in danger: that is for all
+     * @param urgent whether the change is urgent, in which case all instances get it at once
      */
     static boolean applies(LoadedPolicy policy, AppView view, boolean urgent) {
         return asked(policy) && !urgent && view.following(policy.target()) >= INSTANCES_MIN;
     }
 
-    /** Whether the policy asks for it. */
+    /** Returns whether the policy configures a holdout. */
     static boolean asked(LoadedPolicy policy) {
         Action action = policy.spec().action();
         return action.strategy() == Action.Strategy.IMMEDIATE && action.holdoutMillis() > 0;
@@ -60,9 +59,9 @@ final class HoldOut {
     }
 
     /**
-     * What the comparison showed.
+     * The result of the comparison with the holdout group.
      *
-     * @param known whether every guard could be compared
+     * @param known whether every guard had enough data
      */
     record Shown(String words, boolean known) {}
 

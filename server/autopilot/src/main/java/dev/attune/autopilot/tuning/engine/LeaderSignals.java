@@ -6,7 +6,7 @@ import dev.attune.tuning.signal.Selector;
 import java.time.Clock;
 import java.util.List;
 
-/** The signals that this node keeps while it leads, as policies ask for them. */
+/** Gives policies access to the leader's metric store. */
 public final class LeaderSignals implements PolicySignals {
     private static final String OWNER = "policies";
 

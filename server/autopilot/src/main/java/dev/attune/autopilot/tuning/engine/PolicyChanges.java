@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the keys of a policy in the name of the policy or of a person: at once, by a rollout, on trial, or back. Each is one
- * transaction: with what the policy remembers from then on, compared with what was read, and with what the caller records of
- * it. Fails with {@code CONFLICT} when the policy went on meanwhile.
+ * Changes a policy's keys on behalf of the policy or a user: immediately, by a rollout, as a trial, or as a rollback.
+ * Each change is one transaction. It is conditional on what was read, and includes the policy's next state and the
+ * caller's records. Fails with {@code CONFLICT} if the policy's state changed concurrently.
  */
 public final class PolicyChanges {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyChanges.class);
@@ -57,34 +57,34 @@ public final class PolicyChanges {
         this.now = services.clock().millis();
     }
 
-    /** What the policy does by itself, for as long as this node leads. */
+    /** Returns a writer for the policy's automatic changes, which is valid while this node is the leader. */
     static PolicyChanges byPolicy(TuningServices services, PolicyContext at, LeaderTerm leadership) {
         return new PolicyChanges(services, at, at.policy().id().principal(), leadership);
     }
 
-    /** What a person does, on any node. */
+    /** Returns a writer for a user's changes, which works on any node. */
     public static PolicyChanges by(String person, TuningServices services, PolicyContext at) {
         return new PolicyChanges(services, at, person, null);
     }
 
-    /** Adds to a transaction what is recorded of a change. */
+    /** Adds the records of a change to its transaction. */
     @FunctionalInterface
     public interface Recording {
         void add(TransactionBuilder transaction, DecisionEntry.Effect effect);
     }
 
     /**
-     * Changes it for all, in the way that the policy names.
+     * Applies a change to all instances with the policy's strategy.
      *
-     * @param urgent whether it relieves a hard goal in danger: then nobody is held out
-     * @param next what the policy remembers, but for the change
+     * @param urgent whether the change is urgent, which skips the holdout
+     * @param next the policy's next state, not including this change
      */
     public DecisionEntry.Effect apply(KeyChange change, boolean urgent, PolicyState next, Recording record) {
         boolean atOnce = at.strategy() == Action.Strategy.IMMEDIATE && !HoldOut.applies(at.policy(), at.view(), urgent);
         // Only a direct write passes the gate, which admits no other value than the one for an emergency.
         if (!atOnce && (leadership == null || at.emergencyValue(now).isEmpty()))
             return rollOut(RolloutRequests.forAll(at, change.message()), change, null, next, record);
-        // Where people approve releases, what nobody agreed to is refused.
+        // In an environment that requires approvals, an unapproved change is refused.
         PlannedWrites planned = plan(change, leadership == null ? Clearance.FULL : Clearance.ROLLOUT);
         PolicyState.Verifying watched = next.verifying() == null
                 ? new PolicyState.Verifying(
@@ -97,13 +97,13 @@ public final class PolicyChanges {
         return release(planned, change, next.verifying(watched), record);
     }
 
-    /** Gives it to some instances, until the policy ends the trial. */
+    /** Releases a change to a trial group, until the policy ends the trial. */
     public DecisionEntry.Effect tryOut(KeyChange change, ClimbTick.Trial trial, PolicyState next, Recording record) {
         RolloutRequest request = RolloutRequests.trial(at, trial, change.message());
         return rollOut(request, change, at.policy().version(), next, record);
     }
 
-    /** Takes back what all have, and bars the value for a while. */
+    /** Rolls a change back on all instances, and temporarily blocks its value. */
     public DecisionEntry.Effect revert(KeyChange back) {
         return revert(back, "");
     }
@@ -181,7 +181,7 @@ public final class PolicyChanges {
                 .when(at.snapshot().requireNoNewOverride(at.policy().id(), change.key()));
     }
 
-    /** A transaction after which the policy remembers {@code next}, if nothing else became of it meanwhile. */
+    /** Starts a transaction that stores {@code next}, provided that the policy's state has not changed. */
     public TransactionBuilder begin(PolicyState next) {
         Bytes key = TuneKeys.state(at.policy().id());
         TransactionBuilder transaction = new TransactionBuilder();
@@ -201,7 +201,7 @@ public final class PolicyChanges {
         transaction.write(new TuningAlert(id.environment(), id.application(), id.name(), kind, message).raise());
     }
 
-    /** Says what became of decisions. */
+    /** Records an outcome for each of the decisions. */
     public void note(
             TransactionBuilder transaction,
             List<Long> decisions,
@@ -212,7 +212,7 @@ public final class PolicyChanges {
         for (long each : decisions) transaction.put(TuneKeys.outcome(at.policy().id(), each, what), outcome.encode());
     }
 
-    /** The trail names a key of what policies do, and the policy of what people do. */
+    /** Adds an audit record. Its target is the key for an automatic change, and the policy for a user's action. */
     public void audit(TransactionBuilder transaction, String action, String key, String detail) {
         String target =
                 leadership == null ? at.policy().id().toString() : at.policy().target() + " " + key;

@@ -24,8 +24,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One policy in one turn: settles a rollout that has ended, judges a change that is being watched, or decides when a tick is
- * due. Does one of these at most; each is one transaction, and what it rests on is compared in it.
+ * One iteration of a goal or threshold policy. It records a rollout that has ended, concludes the verification of a
+ * change, or makes a decision if a tick is due. It does at most one of these, each in one transaction that is
+ * conditional on its inputs.
  */
 final class PolicyIteration {
     /** A window ends up to two steps in the past, and an instance needs another to report a rollback. */
@@ -76,7 +77,7 @@ final class PolicyIteration {
         try {
             decider = policy.decider(model);
         } catch (IllegalArgumentException e) {
-            // Shown with the policy's state; there is nothing to decide by.
+            // The policy cannot be evaluated. Its status shows the reason.
             return;
         }
         Seen seen = look(file);
@@ -98,7 +99,7 @@ final class PolicyIteration {
                 decision -> around.owner(policy.key(), decision.guards().to().text()));
     }
 
-    /** What the signals say now. */
+    /** The results of this iteration's metric queries. */
     private record Seen(PolicyInputs inputs, List<GuardVerdict> verdicts) {}
 
     private Seen look(TargetFile target) {
@@ -117,7 +118,7 @@ final class PolicyIteration {
         });
     }
 
-    /** The failures of a canary are the matter of its rollout. They say nothing against a feature that works elsewhere. */
+    /** A canary's failures are handled by its rollout. They must not turn off a feature that works elsewhere. */
     private SignalQuery withoutCanaries(SignalQuery query) {
         TuningPolicy spec = policy.spec();
         if (spec.offValue().isEmpty()) return query;

@@ -6,30 +6,30 @@ import dev.attune.tuning.signal.SignalStore;
 import java.util.List;
 
 /**
- * What was measured, as policies ask for it. Called on the leader, from any thread; a query blocks until it has its result. A failure of an answer
- * leaves the tick out, and the next one asks again.
+ * The metrics that policies read. Called on the leader, from any thread. A query blocks until it has its result. If it
+ * fails, the tick is skipped and a later iteration tries again.
  */
 public interface PolicySignals {
-    /** Has what these selectors mean kept for an application; replaces what its policies wanted before. */
+    /** Records the series of these selectors for an application, replacing its policies' earlier selectors. */
     void want(String environment, String application, List<Selector> selectors);
 
     /**
-     * Since when this node has kept signals without interruption, in milliseconds of the epoch; the greatest long while it
-     * keeps none. What lies before is incomplete.
+     * Returns since when this node has collected metrics without interruption, in epoch milliseconds;
+     * {@link Long#MAX_VALUE} if it collects none. Earlier data is incomplete.
      */
     long sinceMillis();
 
-    /** Asks an application's signals; the question must be quick. */
+    /** Runs a query on an application's metrics. It must be fast, because it locks them. */
     <T> T ask(String environment, String application, Question<T> question);
 
-    /** A question about an application's signals. */
+    /** A query on an application's metrics. */
     @FunctionalInterface
     interface Question<T> {
         /**
-         * Answers.
+         * Computes the result.
          *
-         * @param store valid until this returns
-         * @param fleet the instances that are connected
+         * @param store valid until this method returns
+         * @param fleet the connected instances
          */
         T answer(SignalStore store, ConnectedInstances fleet);
     }

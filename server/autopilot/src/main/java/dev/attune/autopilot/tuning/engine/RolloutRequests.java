@@ -24,7 +24,7 @@ final class RolloutRequests {
 
     private RolloutRequests() {}
 
-    /** Brings a value to all, in the way that the policy names. */
+    /** Returns a rollout to all instances with the policy's strategy. */
     static RolloutRequest forAll(PolicyContext at, String message) {
         Strategy strategy =
                 switch (at.strategy()) {
@@ -39,9 +39,10 @@ final class RolloutRequests {
     }
 
     /**
-     * A climb's trial: the first stage is the candidate's group, and lasts until the policy ends it. What wins is promoted, by
-     * the stages of the policy's strategy when it has some; everything else is aborted. The stage asks for a verdict, so that
-     * it does not pass for want of anybody who ends it: it goes back, or is paused for a person.
+     * Returns the rollout of a hill climbing trial. The first stage is the trial group, and lasts until the policy ends
+     * it. A winner is promoted, through the stages of the policy's strategy if it has any. Every other trial is
+     * aborted. The stage requires a verdict, so an abandoned trial does not pass: it is rolled back, or paused for a
+     * user.
      */
     static RolloutRequest trial(PolicyContext at, ClimbTick.Trial trial, String message) {
         Strategy.Progressive usual = progressive(at);
@@ -60,7 +61,7 @@ final class RolloutRequests {
         return request(at, strategy, message);
     }
 
-    /** By the application's rollout policy of the key, else as usual. */
+    /** Returns the strategy of the key's rollout policy, or else the default one. */
     private static Strategy.Progressive progressive(PolicyContext at) {
         boolean judged = !listGuards(at).isEmpty();
         return at.rolloutPolicy()

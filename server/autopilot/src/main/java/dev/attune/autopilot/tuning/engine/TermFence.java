@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Fences decisions by the leader's term: who leads writes its term down before it decides, and every decision compares that
- * nobody wrote a later one. So a leader that does not know yet that it was deposed decides nothing more.
+ * Fences decisions by the leader's term. A leader stores its term before it decides, and every decision is conditional
+ * on no later term being stored. A deposed leader that has not noticed yet can therefore commit no more decisions.
  *
- * <p>Used by one turn at a time.
+ * <p>Not thread-safe; used by one iteration at a time.
  */
 final class TermFence {
     private final KeyspaceClient reads;
@@ -25,15 +25,15 @@ final class TermFence {
         this.reads = reads;
     }
 
-    /** Since when this leader may decide, in milliseconds of the epoch. */
+    /** Returns since when this leader may decide, in epoch milliseconds. */
     long sinceMillis() {
         return sinceMillis;
     }
 
     /**
-     * What decisions of this turn compare; nothing when none may be taken yet, or any more.
+     * Returns the condition for this iteration's transactions; empty if this node may not decide yet, or any more.
      *
-     * @param term in which this node leads
+     * @param term the term in which this node is the leader
      */
     Optional<Compare> hold(TuningSnapshot snapshot, long term, long nowMillis) {
         long written = snapshot.find(TuneKeys.TERM)
@@ -49,7 +49,7 @@ final class TermFence {
                 Operation.Put.of(TuneKeys.TERM, new Encoder(10).varint(term).toBytes());
         KeyspaceClient.Done done = reads.run(new Operation.Txn(List.of(unchanged), List.of(put), List.of()));
         if (done.succeeded()) claim(term, nowMillis);
-        // The next turn reads it and goes on.
+        // The next iteration reads the stored term and proceeds.
         return Optional.empty();
     }
 

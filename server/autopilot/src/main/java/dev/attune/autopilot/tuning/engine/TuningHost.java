@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries policies out while this node leads: looks about once a second which are due, and decides each by what the keys
- * and the signals say. Keeps nothing that another leader would need: what a policy remembers lies in its state key, and is
- * written in the transaction of the decision.
+ * Runs policies while this node is the leader. About once a second, it evaluates those that are due against their keys
+ * and metrics. It holds nothing that another leader would need: a policy's state is stored under its state key, in the
+ * transaction of each decision.
  */
 public final class TuningHost {
     private static final Logger LOG = LoggerFactory.getLogger(TuningHost.class);
@@ -52,7 +52,7 @@ public final class TuningHost {
         this.status = status;
     }
 
-    /** One look; never two at a time. */
+    /** Runs one iteration. Blocks. Must not be called concurrently. */
     public void turn() {
         LogStatus now = status.get();
         if (!now.isLeader()) {
@@ -167,7 +167,7 @@ public final class TuningHost {
 
     private static void logFailure(String what, Throwable failure) {
         Throwable cause = failure;
-        // What changed meanwhile, and what is away for a moment, is looked at again a second later.
+        // Conflicts and temporary outages are retried a second later.
         if (cause instanceof AttuneException && !QueryTimeout.needsBackoff(cause))
             LOG.debug("event=tuning-turn-skipped of={}", what, cause);
         else LOG.warn("event=tuning-turn-failed of={}", what, cause);

@@ -9,11 +9,11 @@ import dev.attune.services.rollouts.RolloutOperations;
 import java.time.Clock;
 
 /**
- * What policies are carried out with.
+ * The services that run policies.
  *
  * @param pipeline plans releases
- * @param rollouts brings them where a policy does not act at once
- * @param cachedPolicies reads texts
+ * @param rollouts runs the changes that are not immediate
+ * @param cachedPolicies reads and caches releases and their policies
  */
 public record TuningServices(
         KeyspaceClient reads,

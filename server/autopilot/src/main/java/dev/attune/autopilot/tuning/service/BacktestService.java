@@ -37,8 +37,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries policies against what was measured, and learns models from it. Only where signals are kept, which is the leader; any
- * other node fails with {@code NOT_LEADER}.
+ * Backtests policies on recorded metrics, and fits their models. Works only on the leader, which stores the metrics.
+ * Any other node fails with {@code NOT_LEADER}. The methods block.
  */
 public final class BacktestService {
     private static final int RELEASES_MAX = 200;
@@ -55,15 +55,15 @@ public final class BacktestService {
         this.texts = texts;
     }
 
-    /** A policy, what it would have done, and what may keep it from working. */
+    /** The backtest result of one policy, with warnings about what may keep it from working. */
     public record Tried(String policy, Backtest.Report report, List<String> warnings) {}
 
     /** The result of a profile: a gain, or a knee if no gain fits. The other one is null. */
     public record Profiled(@Nullable GainProfile gain, @Nullable Knee knee) {}
 
-    /** Tries the tuning policies of a text over the last {@code sinceMillis}. */
+    /** Backtests the tuning policies of a text over the last {@code sinceMillis} milliseconds. */
     public List<Tried> backtest(Principal caller, Coordinate place, String text, long sinceMillis) {
-        // What was measured, and every value that a condition may ask for, is shown by what it leads to.
+        // The result reveals the metrics, and every value that a condition can read.
         caller.requireReadable(place.environment(), place.application(), List.of());
         requireSignals();
         List<TuningPolicy> policies = texts.read(place, text).stream()
@@ -160,9 +160,9 @@ public final class BacktestService {
     }
 
     /**
-     * Learns a goal policy's model from the values that its key has had while signals were kept.
+     * Fits a goal policy's model to the values that its key had while metrics were recorded.
      *
-     * @param tried the values that some instances had, when; empty for those that the file's releases gave to all
+     * @param tried the periods in which some instances had a value; empty to use the file's releases
      */
     public Profiled profile(Principal caller, PolicyId id, List<ProfileSamples.Held> tried) {
         PolicyContext one = views.one(caller, Verb.RELEASE, id);
@@ -259,7 +259,7 @@ public final class BacktestService {
         return held;
     }
 
-    /** Ticks until a change shows: the way to the instances and back, and half of what the metric looks over. */
+    /** Returns the ticks until a change shows: the round trip to the instances, plus half of the metric's window. */
     private static int delay(TuningPolicy policy) {
         long millis = policy.rhythm().steps().times(INGEST_STEPS) + policy.warmUpMillis() / 2;
         long tick = policy.rhythm().tickMillis();

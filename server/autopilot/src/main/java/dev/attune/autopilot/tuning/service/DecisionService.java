@@ -26,9 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What callers do with what policies decide, in their name. Any node serves any call: each is a transaction that compares what the policy
- * remembers, so it and the leader's ticks never overwrite one another. The methods block. Fails with {@code CONFLICT} when the
- * policy went on meanwhile: repeat.
+ * Approves, rejects and rolls back the decisions of policies on behalf of a caller. Any node serves any call. Each is a
+ * transaction that is conditional on the policy's state, so calls and the leader's ticks never overwrite each other.
+ * The methods block. They fail with {@code CONFLICT} if the state changed concurrently, and can then be retried.
  */
 public final class DecisionService {
     private final TuningServices services;
@@ -39,10 +39,10 @@ public final class DecisionService {
         this.views = views;
     }
 
-    /** How an approval ended: so many of so many, and what was changed by the last of them. */
+    /** The result of an approval: the approvals given and needed, and the change that the last one triggered. */
     public record Approved(int approvals, int needed, DecisionEntry.Effect effect) {}
 
-    /** Agrees to a change that a policy asks for; the last agreement that is needed makes it. */
+    /** Approves a proposal. The last required approval applies it. */
     public Approved approve(Principal caller, PolicyId id, long number) {
         String who = caller.name();
         PolicyContext at = views.one(caller, Verb.APPROVE, id);
@@ -86,7 +86,7 @@ public final class DecisionService {
             ClimbDecision recorded = ClimbDecision.read(entry.recordBytes());
             requireSame(at.policy(), recorded.version());
             PolicyState next = at.state().withMemory(recorded.after().trying(now()));
-            // What it may take for all if it wins was asked for too.
+            // The approval also covers the release to all instances if the trial wins.
             return changes.tryOut(change, recorded.tick().trial(), next, record);
         }
         RecordedDecision recorded = RecordedDecision.read(entry.recordBytes());
@@ -103,7 +103,7 @@ public final class DecisionService {
                     "The policy was changed since (expected: wait for what it asks for now).");
     }
 
-    /** What forbids a person's yes as it forbids automation: switches, pins, freezes, rollouts, and a value that moved on. */
+    /** Throws if a kill switch, pin, freeze, rollout or changed value forbids the change. Approval overrides none. */
     private void requireFree(PolicyContext at, TargetFile file, String key, String from) {
         long now = now();
         PolicyId id = at.policy().id();
@@ -126,12 +126,12 @@ public final class DecisionService {
                     ErrorCode.CONFLICT, key + " is " + value + " by now (expected: " + expected + hint + ")");
     }
 
-    /** Declines it; the value is barred for a while. */
+    /** Rejects a proposal, and temporarily blocks its value. */
     public void reject(Principal caller, PolicyId id, long number, String reason) {
         String who = caller.name();
         PolicyContext at = views.one(caller, Verb.APPROVE, id);
         PolicyState.Asked asked = asked(at, number);
-        // As if it had been tried: the same wish does not come again at the next tick.
+        // Blocks the value as if it had been tried, so that the next tick does not propose it again.
         PolicyState blocked =
                 at.state().withBlockedValue(at.key(), Setting.of(asked.to()), Setting.of(asked.from()), now());
         String sentence = "Declined by " + who + (reason.isEmpty() ? "." : ": " + reason);
@@ -142,7 +142,7 @@ public final class DecisionService {
         changes.run(transaction);
     }
 
-    /** Takes a change back; returns the release that did it, 0 when a rollout goes back by itself. */
+    /** Rolls a change back. Returns the new release, or 0 if the change's running rollout was aborted instead. */
     public long revert(Principal caller, PolicyId id, long number, String reason) {
         String who = caller.name();
         PolicyContext at = views.one(caller, Verb.ROLLBACK, id);

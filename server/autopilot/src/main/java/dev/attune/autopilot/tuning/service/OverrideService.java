@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What keeps automation off, set by callers in their name: pauses of policies, pins of keys, kill switches. What is set for 0
- * seconds holds until it is taken away. Any node serves any call; the methods block.
+ * Sets and removes the overrides that suspend automation: policy pauses, key pins and kill switches. An override for 0
+ * seconds lasts until it is removed. Any node serves any call. The methods block.
  */
 public final class OverrideService {
     private static final long SECONDS_MAX = 366L * 86_400;
@@ -44,7 +44,7 @@ public final class OverrideService {
         this.publisher = publisher;
     }
 
-    /** Holds a policy. */
+    /** Pauses a policy. */
     public ManualOverride pause(Principal caller, PolicyId id, long seconds, String why) {
         ManualOverride hold = hold(caller, seconds, why);
         views.one(caller, Verb.RELEASE, id);
@@ -55,7 +55,7 @@ public final class OverrideService {
         return hold;
     }
 
-    /** Lets a policy go on, and trusts it again when it was tripped. */
+    /** Resumes a paused or tripped policy. */
     public void resume(Principal caller, PolicyId id) {
         PolicyContext at = views.one(caller, Verb.RELEASE, id);
         TransactionBuilder transaction = new TransactionBuilder()
@@ -68,7 +68,7 @@ public final class OverrideService {
         done(transaction);
     }
 
-    /** A pin, and the release that gave the key its value first; 0 when it kept the one it had. */
+    /** A pin, and the release that set the key's value; 0 if no value was given. */
     public record Pinned(ManualOverride hold, long release) {}
 
     /** Pins a key. If a value is given, one transaction releases the value and stores the pin. */
@@ -96,7 +96,7 @@ public final class OverrideService {
         return new Pinned(hold, published.release().number());
     }
 
-    /** Gives a key back to automation. */
+    /** Removes the pin of a key. */
     public void unpin(Principal caller, String environment, String application, String key) {
         requireAll(caller, environment, application);
         requireKey(key);
@@ -112,7 +112,7 @@ public final class OverrideService {
             throw invalid("key: " + key.length() + " characters (expected: 1.." + KEY_MAX + ")");
     }
 
-    /** Switches automation off: of an application; without one, of the environment; without that, of the cluster. */
+    /** Sets a kill switch. An empty application means the environment, and an empty environment the server cluster. */
     public ManualOverride switchOff(
             Principal caller, String environment, String application, long seconds, String why) {
         requireAll(caller, environment, application);
@@ -126,7 +126,7 @@ public final class OverrideService {
         return hold;
     }
 
-    /** Switches it on again. */
+    /** Removes a kill switch. */
     public void switchOn(Principal caller, String environment, String application) {
         requireAll(caller, environment, application);
         Bytes key = TuneKeys.killSwitch(environment, application);
@@ -136,7 +136,7 @@ public final class OverrideService {
         done(transaction);
     }
 
-    /** Returns when the caller may do this to all that lies there. */
+    /** Throws unless the caller has the permission for the whole scope. */
     private static void requireAll(Principal caller, String environment, String application) {
         if (environment.isEmpty()) {
             caller.require(Permission.ADMIN);
@@ -148,7 +148,7 @@ public final class OverrideService {
                     ErrorCode.PERMISSION_DENIED, "This token may not release every file of the application.");
     }
 
-    /** The switches that are set, by where they hold. */
+    /** Returns the stored kill switches, by scope. */
     public Map<String, ManualOverride> killSwitches(Principal caller) {
         caller.require(Permission.READ);
         List<KeyValue> found = services.reads().range(TuneKeys.killSwitches(), ReadLevel.LINEARIZABLE);
@@ -157,7 +157,7 @@ public final class OverrideService {
         return set;
     }
 
-    /** The pins of an application, by key. */
+    /** Returns the active pins of an application, by key. */
     public Map<String, ManualOverride> pins(Principal caller, String environment, String application) {
         caller.requireReadable(environment, application, List.of());
         List<KeyValue> found = services.reads().range(TuneKeys.pins(environment, application), ReadLevel.LINEARIZABLE);

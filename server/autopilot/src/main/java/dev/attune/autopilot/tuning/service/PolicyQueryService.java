@@ -54,18 +54,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Policies and what they decided, for callers: a policy whose file, or whose key's file, they may not read looks as if it
- * were not there. Any node serves any call; the methods block.
+ * Reads policies and their decisions for a caller, who needs read permission for both a policy's file and the file of
+ * its key. Lists omit the other policies. Any node serves any call. The methods block.
  */
 public final class PolicyQueryService {
-    /** Most decisions that are looked at for one answer. */
+    /** The maximum number of decisions that one request scans. */
     static final int LOOKED_AT_MAX = 2_000;
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][0-9.]*");
     private static final int PAGE = 200;
     private static final int DECISIONS_BYTES_MAX = 16 << 20;
     private static final int VALUES_LENGTH_MAX = 4 << 20;
-    /** Nothing was wanted, or nothing new. */
+    /** The outcomes of decisions that proposed nothing, or nothing new. */
     private static final Set<String> QUIET =
             Set.of(Outcome.NOTHING.name(), ClimbDecision.Step.WATCH.name(), ClimbDecision.Step.REST.name());
 
@@ -82,7 +82,7 @@ public final class PolicyQueryService {
         this.cachedPolicies = cachedPolicies;
     }
 
-    /** Those of an environment, an application at a time, without their instances and untuned files. */
+    /** Returns the policies of an environment by application, without their instances and untuned files. */
     public List<AppPolicies> list(Principal caller, String environment) {
         caller.require(List.of(Verb.READ), environment, "", "");
         TuningSnapshot snapshot = TuningSnapshot.read(reads, ReadLevel.LINEARIZABLE);
@@ -103,12 +103,12 @@ public final class PolicyQueryService {
         return apps.stream().map(each -> each.seenBy(caller)).toList();
     }
 
-    /** One policy. Fails with {@code NOT_FOUND}. */
+    /** Returns one policy. Fails with {@code NOT_FOUND}. */
     public PolicyContext one(Principal caller, PolicyId id) {
         return one(caller, Verb.READ, id);
     }
 
-    /** The same for a caller who wants to do this to the file of its key. */
+    /** Returns one policy, and requires the permission {@code verb} for the file of its key. */
     PolicyContext one(Principal caller, Verb verb, PolicyId id) {
         caller.require(List.of(verb), id.environment(), id.application(), "");
         TuningSnapshot snapshot = TuningSnapshot.read(reads, ReadLevel.LINEARIZABLE);
@@ -133,30 +133,30 @@ public final class PolicyQueryService {
                 "There is no policy " + id.name() + " of " + id.environment() + "/" + id.application() + ".");
     }
 
-    /** The file that holds the policy's keys, as it is. Fails with {@code NOT_FOUND}. */
+    /** Returns the current file that contains the policy's keys. Fails with {@code NOT_FOUND}. */
     TargetFile file(PolicyContext at) {
         return TargetFile.read(cachedPolicies, at.view(), at.policy().target());
     }
 
-    /** A decision and what became of it. */
+    /** A decision with its outcomes. */
     public record Shown(DecisionEntry entry, List<OutcomeEntry> outcomes) {}
 
     /**
-     * A decision, explained.
+     * A decision with the result of replaying it.
      *
-     * @param replays whether its record is, to the bit, what the policy decides from what it recorded; empty when its text is
-     *     gone
+     * @param replays whether the policy makes the same decision from the recorded inputs; empty if that cannot be
+     *     checked, as when the policy's text is gone
      */
     public record Explained(Shown shown, Optional<Boolean> replays) {}
 
-    /** One decision with all that it rests on. Fails with {@code NOT_FOUND}. */
+    /** Returns one decision with all its inputs. Fails with {@code NOT_FOUND}. */
     public Explained explain(Principal caller, PolicyId id, long number) {
         one(caller, id);
         Shown shown = decision(id, number);
         return new Explained(shown, replays(id, shown.entry()));
     }
 
-    /** One decision. Fails with {@code NOT_FOUND}. */
+    /** Returns one decision. Fails with {@code NOT_FOUND}. */
     public Shown decision(PolicyId id, long number) {
         Optional<KeyValue> found = reads.one(TuneKeys.decision(id, number), ReadLevel.LINEARIZABLE);
         DecisionEntry entry = found.map(each -> DecisionEntry.decode(each.value()))
@@ -166,10 +166,10 @@ public final class PolicyQueryService {
     }
 
     /**
-     * Decisions with numbers below {@code before}, newest first.
+     * Returns the decisions with numbers below {@code before}, newest first.
      *
-     * @param before 0 to begin with the newest
-     * @param quiet whether those that wanted nothing are listed too
+     * @param before 0 to start with the newest
+     * @param quiet whether to include the decisions that proposed nothing
      */
     public List<Shown> decisions(Principal caller, PolicyId id, long before, int limit, boolean quiet) {
         one(caller, id);
@@ -234,7 +234,7 @@ public final class PolicyQueryService {
         return page(id, from, limit, quiet, so, looked + PAGE);
     }
 
-    /** The number of the newest decision below {@code end}; 0 for none. */
+    /** Returns the number of the newest decision below {@code end}; 0 for none. */
     private long newest(PolicyId id, long end) {
         if (end != Long.MAX_VALUE) return end - 1;
         return reads.one(TuneKeys.state(id), ReadLevel.LINEARIZABLE)

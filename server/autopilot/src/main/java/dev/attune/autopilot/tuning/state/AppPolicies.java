@@ -19,18 +19,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An application's policies, with what they rest on.
+ * An application's policies, with the state that they depend on.
  *
- * @param snapshot what is stored of tuning
- * @param tuning the policies that tune, each name once
- * @param all policies of every kind
- * @param problems of files that cannot be read, and of names that are taken
+ * @param snapshot the stored tuning state
+ * @param tuning the tuning policies, one per name
+ * @param all the policies of every kind
+ * @param problems describes unreadable files, duplicate names and warnings
  */
 public record AppPolicies(
         TuningSnapshot snapshot, AppView view, List<LoadedPolicy> tuning, List<Policy> all, List<String> problems) {
     private static final String WARNING = ": warning: policy ";
 
-    /** @param sources the files of the application that hold, or held, policies; one at least */
+    /** @param sources the application's files that contain or once contained policies; at least one */
     public static AppPolicies read(
             KeyspaceClient reads,
             InstanceReader fleet,
@@ -69,7 +69,9 @@ public record AppPolicies(
         }
     }
 
-    /** Without the policies that the caller may not read, or whose keys; problems are for who may read every file. */
+    /**
+     * Returns only the policies whose file and keys the caller may read. Problems require read access to every file.
+     */
     public AppPolicies seenBy(Principal caller) {
         List<LoadedPolicy> seen = tuning.stream()
                 .filter(each -> caller.rights().allows(Verb.READ, each.file())

@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application as it stands: its files, the rules of its environment, and its instances.
+ * The current state of an application: its files, the settings of its environment, and its instances.
  *
- * @param pointers of its files, by their names as text
+ * @param pointers the pointers of its files, by their coordinates as text
  * @param unknown the number of further instances, on unreachable nodes
  */
 public record AppView(
@@ -58,7 +58,7 @@ public record AppView(
                 environment, application, pointers, rule, live.value(), live.unknown(), reads.compatibilityLevel());
     }
 
-    /** The pointer of a file that is there. */
+    /** Returns the pointer of a file, unless the file is absent or deleted. */
     public Optional<Pointer> present(Coordinate file) {
         return Optional.ofNullable(pointers.get(file.toString())).filter(each -> !each.isDeleted());
     }
@@ -93,14 +93,14 @@ public record AppView(
         return rollout == 0 || rollout == own ? "" : "rollout " + rollout + " moves " + file;
     }
 
-    /** Why nothing is released in the environment now; empty when something may be. */
+    /** Returns the reason of the environment's active freeze; empty if there is none. */
     public String frozen(long nowMillis) {
         for (EnvironmentSettings.Freeze each : rules.freezes())
             if (nowMillis >= each.fromMillis() && nowMillis < each.toMillis()) return each.reason();
         return "";
     }
 
-    /** The share of the instances that follow the file and have this release, or a newer one, in force; 1 without any. */
+    /** Returns the share of the file's subscribers that have applied this release or a newer one; 1 without any. */
     public double acknowledged(Coordinate file, long release) {
         int all = unknown;
         int have = 0;
@@ -113,13 +113,13 @@ public record AppView(
         return all == 0 ? 1 : (double) have / all;
     }
 
-    /** How many instances follow the file. */
+    /** Returns how many instances subscribe to the file. */
     public int following(Coordinate file) {
         return unknown
                 + (int) instances.stream().filter(each -> follows(each, file)).count();
     }
 
-    /** Why an instance refused this release; null when none did. */
+    /** Returns why an instance rejected this release; null if none did. */
     public @Nullable String refused(Coordinate file, long release) {
         for (InstanceRecord each : instances) {
             InstanceRecord.State state = each.states().get(file.file());

@@ -8,16 +8,16 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision as it is stored: the canonical record that replays, and what is shown of it without replaying.
+ * A stored decision: the canonical record for replays, and a summary that is shown without one.
  *
- * @param number 1, 2, 3 … of its policy
- * @param atMillis when
- * @param source where the policy's text lies
- * @param said how it ended
- * @param made what it changed
- * @param term of the leader that took it
+ * @param number the sequence number within its policy, from 1
+ * @param source the location of the policy's text
+ * @param said the summary of the result
+ * @param made the release or rollout that the decision created
+ * @param term the term of the leader that made it
  * @param record the canonical bytes, in Base64
- * @param goalStates the end of a goal's record, in Base64, or null; separate because version 26f2b12 refuses a longer record
+ * @param goalStates the end of a goal's record, in Base64, or null; separate because version 26f2b12 refuses a longer
+ *     record
  */
 public record DecisionEntry(
         long number,
@@ -29,12 +29,12 @@ public record DecisionEntry(
         String record,
         @Nullable String goalStates) {
     /**
-     * What the decision was taken by.
+     * The policy release and the model with which a decision was made.
      *
-     * @param cluster of the policy's file, and of the key's
-     * @param file of the policy
-     * @param release of that file
-     * @param model that was measured; null when the policy names its gain
+     * @param cluster the overlay of the policy's file and of the key's file
+     * @param file the policy's file
+     * @param release the release of that file
+     * @param model the profiled model; null without a profile
      */
     public record Source(String cluster, String file, long release, @Nullable Measured model) {
         public Coordinate coordinate(PolicyId policy) {
@@ -54,12 +54,12 @@ public record DecisionEntry(
     }
 
     /**
-     * How it ended.
+     * The summary of a decision's result.
      *
-     * @param outcome the word
-     * @param code of the guard that refused; empty for none
-     * @param from the value in force
-     * @param to the value that was allowed; the same when nothing changes
+     * @param outcome the name of the outcome or hill climbing step
+     * @param code the code of the safety check that refused; empty for none
+     * @param from the current value
+     * @param to the allowed value; the current one if nothing changes
      * @param health null in decisions of version 26f2b12
      */
     public record Said(
@@ -71,7 +71,7 @@ public record DecisionEntry(
             String sentence,
             @Nullable PolicyHealth health) {}
 
-    /** What it changed something by; each 0 for none. */
+    /** The release and the rollout that a decision created; 0 for none. */
     public record Effect(long release, long rollout) {
         public static final Effect NOTHING = new Effect(0, 0);
     }

@@ -4,11 +4,11 @@ import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 
 /**
- * How a metric was found to answer to a key.
+ * The measured response of a metric to a key.
  *
- * @param atMillis when it was looked at
- * @param by who asked
- * @param settings how many values of the key it rests on
+ * @param atMillis when the profile was computed
+ * @param by who requested it
+ * @param settings the number of key values on which it is based
  * @param r2 the share of the metric's variance that it explains
  * @param spearman how monotonic the metric is in the key, -1..1
  */

@@ -7,23 +7,23 @@ import java.util.List;
 /**
  * A change of a key.
  *
- * @param decisions the numbers of those that ask for it, or that it takes back; the newest at the end
- * @param file that holds the key, as it is
- * @param from the value in force
- * @param reason in a sentence
+ * @param decisions the numbers of the decisions that it applies or rolls back, newest last
+ * @param file the current file that contains the key
+ * @param from the current value
+ * @param reason the explanation, as one sentence
  */
 public record KeyChange(List<Long> decisions, TargetFile file, String key, String from, String to, String reason) {
     public long decision() {
         return decisions.get(decisions.size() - 1);
     }
 
-    /** The file with the new value. */
+    /** Returns the edit that sets the new value. */
     public FileEdit item() {
         return new FileEdit.PutEncrypted(
                 file.file(), file.release(), file.with(key, to).text());
     }
 
-    /** For the release. */
+    /** Returns the reason, truncated for use as the release message. */
     public String message() {
         int most = Release.MESSAGE_LENGTH_MAX / 2;
         return reason.length() <= most ? reason : reason.substring(0, most);

@@ -13,17 +13,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy that tunes, as a file has it.
+ * A tuning policy and the release from which it was loaded.
  *
- * @param spec what it says
- * @param file that holds the policy
- * @param release of that file
- * @param sha256 of that release's text
+ * @param spec the parsed policy
+ * @param file the file that contains the policy
+ * @param release the release of that file
+ * @param sha256 the hash of that release's content
  */
 public record LoadedPolicy(PolicyId id, TuningPolicy spec, Coordinate file, long release, String sha256) {
     private static final int HASH_SHOWN = 8;
 
-    /** The policies of a file that tune. */
+    /** Returns the tuning policies of a file. */
     public static List<LoadedPolicy> in(PolicyCache.Page page, Coordinate file) {
         List<LoadedPolicy> found = new ArrayList<>();
         for (Policy each : page.policies())
@@ -40,12 +40,12 @@ public record LoadedPolicy(PolicyId id, TuningPolicy spec, Coordinate file, long
         return found;
     }
 
-    /** Release and hash of its text. */
+    /** Returns the release number and the start of the content hash. */
     public String version() {
         return "r" + release + "-" + sha256.substring(0, HASH_SHOWN);
     }
 
-    /** The file that holds its keys. */
+    /** Returns the file that contains the policy's keys. */
     public Coordinate target() {
         return new Coordinate(
                 file.environment(),
@@ -58,13 +58,13 @@ public record LoadedPolicy(PolicyId id, TuningPolicy spec, Coordinate file, long
         return spec.keys().get(0);
     }
 
-    /** Fails with {@link IllegalArgumentException} when the policy needs a profile that is not there. */
+    /** Returns the decision function. Throws {@link IllegalArgumentException} as {@link TuningPolicy#decider} does. */
     public Decider decider(DecisionEntry.@Nullable Measured model) {
         @Nullable Model measured = model == null ? null : model.toModel();
         return spec.decider(version(), measured);
     }
 
-    /** The policy as a climb; fails with {@link IllegalArgumentException} when it is none. */
+    /** Returns the hill climbing function. Throws {@link IllegalArgumentException} for another kind of policy. */
     public Climber climber() {
         return spec.climber(version());
     }
@@ -73,7 +73,7 @@ public record LoadedPolicy(PolicyId id, TuningPolicy spec, Coordinate file, long
         return spec.method() instanceof Method.ByClimb;
     }
 
-    /** What decisions name as what they were taken by. */
+    /** Returns the source that this policy's decisions record. */
     public DecisionEntry.Source source(DecisionEntry.@Nullable Measured model) {
         return new DecisionEntry.Source(file.cluster(), file.file(), release, model);
     }

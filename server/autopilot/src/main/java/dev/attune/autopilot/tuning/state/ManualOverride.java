@@ -5,12 +5,12 @@ import dev.attune.model.Bytes;
 import java.time.Instant;
 
 /**
- * What keeps automation off: a kill switch, a pause of a policy, a pin of a key.
+ * A kill switch, a policy pause or a key pin, which suspends automation.
  *
  * @param by who set it
- * @param sinceMillis when
- * @param untilMillis when it ends by itself; 0 for when it is taken away
- * @param why in that person's words; may be empty
+ * @param sinceMillis when it was set
+ * @param untilMillis when it expires; 0 if it lasts until it is removed
+ * @param why the user's message; may be empty
  */
 public record ManualOverride(String by, long sinceMillis, long untilMillis, String why) {
     public static final int WHY_MAX = 512;
@@ -24,7 +24,7 @@ public record ManualOverride(String by, long sinceMillis, long untilMillis, Stri
         return untilMillis == 0 || nowMillis < untilMillis;
     }
 
-    /** "by ana until 2026-01-01T12:00:00Z: sale". */
+    /** Returns a description such as "by ana until 2026-01-01T12:00:00Z: sale". */
     public String words() {
         String text = "by " + by;
         if (untilMillis > 0) text += " until " + Instant.ofEpochMilli(untilMillis);

@@ -4,28 +4,26 @@ import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 
 /**
- * What became of a decision after it was taken. Written once.
+ * A later outcome of a decision. Written once.
  *
- * @param what that was
- * @param atMillis when
- * @param by the policy, or the person
- * @param sentence in words, with what was seen
- * @param release that was made by it; 0 for none
+ * @param by the policy or the user that caused it
+ * @param sentence the explanation, with the observed values
+ * @param release the release that it created; 0 for none
  */
 public record OutcomeEntry(What what, long atMillis, String by, String sentence, long release) {
-    /** What can become of a decision. */
+    /** The kind of outcome. */
     public enum What {
-        /** A person agreed, and the change was made. */
+        /** A user approved the change, and it was applied. */
         APPROVED,
-        /** A person declined. */
+        /** A user rejected the change. */
         REJECTED,
-        /** Nobody said anything in time. */
+        /** The proposal expired or became obsolete before it was approved. */
         EXPIRED,
-        /** It did well enough. */
+        /** The change passed verification. */
         KEPT,
-        /** It was taken back. */
+        /** The change was rolled back. */
         REVERTED,
-        /** Somebody else changed the key before it could be judged. */
+        /** Someone else changed the key before the change could be verified. */
         OVERTAKEN
     }
 

@@ -9,11 +9,7 @@ import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.RolloutPolicy;
 import java.util.Optional;
 
-/**
- * A policy with everything that it rests on, as it was read.
- *
- * @param state what it remembers
- */
+/** A policy with its application and its stored state, as they were read. */
 public record PolicyContext(AppPolicies app, LoadedPolicy policy, PolicyState state) {
     public TuningSnapshot snapshot() {
         return app.snapshot();
@@ -23,7 +19,7 @@ public record PolicyContext(AppPolicies app, LoadedPolicy policy, PolicyState st
         return app.view();
     }
 
-    /** The key that was decided on last; a policy that climbs has several. */
+    /** Returns the key of the latest decision. A hill climbing policy can have several keys. */
     public String key() {
         DecisionEntry.Said last = state.last();
         return state.climbs() && last != null ? last.key() : policy.key();

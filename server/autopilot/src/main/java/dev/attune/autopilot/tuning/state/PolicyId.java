@@ -3,11 +3,9 @@ package dev.attune.autopilot.tuning.state;
 import dev.attune.model.config.Names;
 
 /**
- * Which policy.
+ * Identifies a policy.
  *
- * @param environment where it acts
- * @param application whose keys it changes
- * @param name unique in its application
+ * @param name unique within the application
  */
 public record PolicyId(String environment, String application, String name) implements Comparable<PolicyId> {
     public PolicyId {
@@ -16,7 +14,7 @@ public record PolicyId(String environment, String application, String name) impl
         Names.require("policy", name);
     }
 
-    /** Whom releases and audit records name. */
+    /** Returns the author name for releases and audit records. */
     public String principal() {
         return "policy " + name;
     }

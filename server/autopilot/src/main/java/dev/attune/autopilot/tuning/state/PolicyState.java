@@ -13,18 +13,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a policy remembers between two ticks; a new leader goes on from it.
+ * The stored state of a policy between ticks. A new leader continues from it.
  *
- * @param number of the newest decision
- * @param atMillis when that was
- * @param memory of the controller, or of the climb, and of the guards, canonical, in Base64; of a climb it is marked as such
- * @param expected the value that the key has if nobody else changed it; empty before the first decision
- * @param lastGood the last value that was kept; empty for none
- * @param wish what was wanted last
- * @param verifying a change that is being watched
- * @param moving a change that a rollout brings
- * @param asked a change that waits for a person
- * @param last how the newest decision ended
+ * @param number the number of the newest decision
+ * @param atMillis the time of that decision
+ * @param memory the canonical state of the controller and the safety checks, in Base64; prefixed for hill climbing
+ * @param expected the key's value unless someone else changed it; empty before the first decision
+ * @param lastGood the last value that passed verification, at first the initial one; empty before the first decision
+ * @param wish the latest proposal
+ * @param verifying the change that is being verified
+ * @param moving the change that is being rolled out
+ * @param asked the change that awaits approval
+ * @param last the result of the newest decision
  */
 public record PolicyState(
         long number,
@@ -38,16 +38,16 @@ public record PolicyState(
         @Nullable Asked asked,
         DecisionEntry.@Nullable Said last) {
     private static final int WATCHED_MAX = 32;
-    /** No letter of Base64 is a space. */
+    /** The prefix of a hill climbing memory. It is unambiguous, because Base64 contains no spaces. */
     private static final String CLIMB = "climb ";
 
     /**
-     * Changes that all instances have and that are being watched together.
+     * Changes that all instances have, and that are verified together.
      *
-     * @param sinceMillis when the first of them was made
-     * @param lastMillis when the last of them was
-     * @param before the value before the first: where a revert goes to
-     * @param decisions their numbers, the newest at the end
+     * @param sinceMillis the time of the first change
+     * @param lastMillis the time of the last change
+     * @param before the value before the first change, which a rollback restores
+     * @param decisions their numbers, newest last
      * @param unguarded whether the policy has no guards, so that the change does not count as being in progress
      */
     public record Verifying(long sinceMillis, long lastMillis, String before, List<Long> decisions, boolean unguarded) {
@@ -64,16 +64,16 @@ public record PolicyState(
     }
 
     /**
-     * A change that a rollout brings.
+     * A change that is being rolled out.
      *
-     * @param trial the version of the climb that tries it on some instances; null for a change that is for all
+     * @param trial the version of the policy if this is a hill climbing trial; null for a change of all instances
      */
     public record Moving(long rollout, long decision, String from, String to, @Nullable String trial) {}
 
     /**
-     * A change that waits for people.
+     * A change that awaits approval.
      *
-     * @param approvers who agreed so far
+     * @param approvers the users who have approved so far
      */
     public record Asked(long decision, String from, String to, long untilMillis, List<String> approvers) {
         public Asked {
@@ -81,12 +81,12 @@ public record PolicyState(
         }
     }
 
-    /** Nothing decided yet. */
+    /** Returns the state before the first decision. */
     public static PolicyState fresh(Memory memory) {
         return fresh(packed(memory));
     }
 
-    /** Nothing decided yet by a climb. */
+    /** Returns the state before the first decision of a hill climbing policy. */
     public static PolicyState fresh(ClimbMemory memory) {
         return fresh(packed(memory));
     }
@@ -95,7 +95,7 @@ public record PolicyState(
         return new PolicyState(0, 0, memory, "", "", "", null, null, null, null);
     }
 
-    /** Whether the policy climbed when this was written. */
+    /** Returns whether the policy used hill climbing when this state was written. */
     public boolean climbs() {
         return memory.startsWith(CLIMB);
     }
@@ -108,12 +108,12 @@ public record PolicyState(
         return ClimbMemory.read(new Decoder(Base64.getDecoder().decode(memory.substring(CLIMB.length()))));
     }
 
-    /** For a policy that does not climb, even if it did before its text was changed. */
+    /** Resets the memory if it is from hill climbing, because the policy has since changed its method. */
     public PolicyState withoutClimb(int changesPerHour, long nowMillis) {
         return climbs() ? withMemory(Memory.start(changesPerHour, nowMillis)) : this;
     }
 
-    /** Why the policy is no longer trusted; empty while it is. */
+    /** Returns why the policy is tripped and only recommends; empty if it is not. */
     public String tripped() {
         return climbs() ? climb().tripped() : remembered().tripped();
     }
@@ -142,26 +142,26 @@ public record PolicyState(
                 : withMemory(remembered().resumed());
     }
 
-    /** After what everybody had was taken back. */
+    /** Returns the state after a value was rolled back from all instances. */
     public PolicyState rolledBack(String key, Setting value, Setting from, long nowMillis) {
         return climbs()
                 ? withMemory(climb().rolledBack(key, value, from, nowMillis))
                 : withMemory(remembered().rolledBack(value, from, nowMillis));
     }
 
-    /** After a person declined a value. */
+    /** Returns the state after a user rejected a value. */
     public PolicyState withBlockedValue(String key, Setting value, Setting from, long nowMillis) {
         if (climbs()) return withMemory(climb().withBlockedValue(key, value, from, nowMillis));
         Memory now = remembered();
         return withMemory(now.withGuards(now.guards().withBlockedValue(value, from, nowMillis)));
     }
 
-    /** After a decision. */
+    /** Returns the state after a decision. */
     public PolicyState decided(DecisionEntry entry, Memory after, String wanted) {
         return decided(entry, packed(after), wanted);
     }
 
-    /** After a decision of a climb. */
+    /** Returns the state after a hill climbing decision. */
     public PolicyState decided(DecisionEntry entry, ClimbMemory after, String wanted) {
         return decided(entry, packed(after), wanted);
     }
@@ -172,7 +172,7 @@ public record PolicyState(
                 entry.atMillis(),
                 after,
                 entry.said().from(),
-                // What people had set when the policy began is what it goes back to at worst.
+                // The value at the policy's first decision is the initial fallback.
                 lastGood.isEmpty() ? entry.said().from() : lastGood,
                 wanted,
                 verifying,

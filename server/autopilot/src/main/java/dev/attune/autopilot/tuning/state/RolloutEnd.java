@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a rollout ended.
  *
- * @param committed whether the new release is everyone's
- * @param words for a sentence
+ * @param committed whether all instances got the new release
+ * @param words a description for use in a sentence
  */
 public record RolloutEnd(boolean committed, String words) {
     /**
-     * Nothing while it goes on.
+     * Returns the result of a rollout; empty while it is running.
      *
-     * @param record null when the rollout is not there any more, which counts as one that did not commit
+     * @param record null if the rollout no longer exists, which counts as not committed
      */
     public static Optional<RolloutEnd> of(@Nullable RolloutRecord record) {
         if (record == null) return Optional.of(new RolloutEnd(false, "nothing is known of it any more"));

@@ -17,15 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The file that holds a policy's keys, as it is.
+ * The current release of the file that contains a policy's keys.
  *
- * @param release that is current
- * @param since when it became current, in milliseconds of the epoch
+ * @param since when the release became current, in epoch milliseconds
  * @param author who made it current
- * @param kind of that release
+ * @param kind the kind of the release
  */
 public record TargetFile(Coordinate file, long release, long since, String author, ReleaseKind kind, Bytes text) {
-    /** Nothing when there is no such file. */
+    /** Returns the file; empty if it does not exist. */
     public static Optional<TargetFile> find(PolicyCache cachedPolicies, AppView view, Coordinate file) {
         Optional<Pointer> found = view.present(file);
         if (found.isEmpty()) return Optional.empty();
@@ -35,13 +34,13 @@ public record TargetFile(Coordinate file, long release, long since, String autho
                 file, release.number(), pointer.timeMillis(), pointer.author(), release.kind(), release.text()));
     }
 
-    /** Fails with {@code NOT_FOUND}. */
+    /** Returns the file. Fails with {@code NOT_FOUND}. */
     public static TargetFile read(PolicyCache cachedPolicies, AppView view, Coordinate file) {
         return find(cachedPolicies, view, file)
                 .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "There is no file " + file + "."));
     }
 
-    /** The file as it would be with another value. */
+    /** Returns a copy in which a key has another value. */
     public TargetFile with(String key, String value) {
         return new TargetFile(
                 file, release, since, author, kind, KeyEdits.set(file.file(), text, key, value, NodeLimits.parsing()));
@@ -57,7 +56,7 @@ public record TargetFile(Coordinate file, long release, long since, String autho
         return Optional.ofNullable(keys().get(key)).map(Setting::of);
     }
 
-    /** What expressions ask of it. */
+    /** Returns the file's keys as inputs for expressions. */
     public Facts facts(long nowMillis, long changedAtMillis) {
         Map<String, String> keys = keys();
         return new Facts() {

@@ -6,7 +6,7 @@ import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A transaction while it is being put together. One thread. */
+/** Builds a transaction. Not thread-safe. */
 public final class TransactionBuilder {
     private final List<Compare> compares = new ArrayList<>();
     private final List<Operation> writes = new ArrayList<>();

@@ -7,19 +7,19 @@ import dev.attune.model.kv.SystemKeys;
 import java.util.Locale;
 
 /**
- * Where tuning lies among the system keys; {@code n} has 19 digits, so that keys sort as numbers:
+ * The system keys of auto-tuning. {@code n} has 19 digits, so that the keys sort numerically.
  *
  * <pre>
- * tune/term                                        the term of the leader that tunes
- * tune/source/{environment}/{application}/{cluster}/{file}   a file that holds policies
- * tune/switch[/{environment}[/{application}]]      a kill switch that is set
- * tune/pause/{environment}/{application}/{policy}  a policy that a person holds
- * tune/pin/{environment}/{application}/{key}       a key that a person keeps
- * tune/budget/{environment}[/{application}]        changes that are left
- * tune/profile/{environment}/{application}/{policy}  a model that was measured
- * tune/state/{environment}/{application}/{policy}  what a policy remembers
- * tuned/decision/{environment}/{application}/{policy}/{n}         a decision
- * tuned/outcome/{environment}/{application}/{policy}/{n}/{what}   what became of it
+ * tune/term                                                      the term of the leader that runs policies
+ * tune/source/{environment}/{application}/{cluster}/{file}       a file that contains policies
+ * tune/switch[/{environment}[/{application}]]                    a kill switch
+ * tune/pause/{environment}/{application}/{policy}                a paused policy
+ * tune/pin/{environment}/{application}/{key}                     a pinned key
+ * tune/budget/{environment}[/{application}]                      the remaining budget of changes
+ * tune/profile/{environment}/{application}/{policy}              a profiled model
+ * tune/state/{environment}/{application}/{policy}                a policy's state
+ * tuned/decision/{environment}/{application}/{policy}/{n}        a decision
+ * tuned/outcome/{environment}/{application}/{policy}/{n}/{what}  an outcome of that decision
  * </pre>
  */
 public final class TuneKeys {
@@ -34,12 +34,14 @@ public final class TuneKeys {
 
     public static final Bytes TERM = SystemKeys.of("tune/term");
 
-    /** Everything but decisions and outcomes: few and small, read as one. */
+    /** Returns the range of all keys but decisions and outcomes. They are few and small, and are read together. */
     public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of("tune/"));
     }
 
-    /** The switch of a place: of the cluster when the environment is empty, of an environment when the application is. */
+    /**
+     * Returns a kill switch's key. An empty application means the environment, an empty environment the server cluster.
+     */
     public static Bytes killSwitch(String environment, String application) {
         String path = SWITCH;
         if (!environment.isEmpty()) path += "/" + Names.require("environment", environment);
@@ -51,7 +53,7 @@ public final class TuneKeys {
         return KeyRange.prefix(SystemKeys.of(SWITCH));
     }
 
-    /** Where a switch holds, as people read it. */
+    /** Returns the scope of a kill switch, for display. */
     public static String placeOfSwitch(Bytes key) {
         String path = key.toUtf8().substring(1 + SWITCH.length());
         return path.isEmpty() ? "cluster" : path.substring(1);
@@ -73,7 +75,7 @@ public final class TuneKeys {
                 + Names.require("application", application) + "/"));
     }
 
-    /** The key that a pin keeps. */
+    /** Returns the config key that a pin's system key refers to. */
     public static String pinned(Bytes key) {
         return key.toUtf8().split("/", 5)[4];
     }
@@ -98,7 +100,7 @@ public final class TuneKeys {
         return KeyRange.prefix(SystemKeys.of(STATE));
     }
 
-    /** The policy that a state is of. */
+    /** Returns the policy that a state key belongs to. */
     static PolicyId ofState(Bytes key) {
         String[] parts = key.toUtf8().substring(1 + STATE.length()).split("/", -1);
         return new PolicyId(parts[0], parts[1], parts[2]);
@@ -108,7 +110,7 @@ public final class TuneKeys {
         return SystemKeys.of(DECISION + policy + "/" + digits(number));
     }
 
-    /** Decisions with {@code from <= number < to}. */
+    /** Returns the range of the decisions with {@code from <= number < to}. */
     public static KeyRange decisions(PolicyId policy, long from, long to) {
         return new KeyRange(decision(policy, from), decision(policy, to));
     }
@@ -118,7 +120,7 @@ public final class TuneKeys {
                 OUTCOME + policy + "/" + digits(decision) + "/" + what.name().toLowerCase(Locale.ROOT));
     }
 
-    /** What became of decisions with {@code from <= number < to}. */
+    /** Returns the range of the outcomes of the decisions with {@code from <= number < to}. */
     public static KeyRange outcomes(PolicyId policy, long from, long to) {
         return new KeyRange(
                 SystemKeys.of(OUTCOME + policy + "/" + digits(from)),

@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Everything under {@link TuneKeys#all} at one revision, and how it is compared in transactions that rest on it. */
+/** All keys of {@link TuneKeys#all} at one revision, with the conditions for transactions that depend on them. */
 public final class TuningSnapshot {
     private final SortedMap<Bytes, KeyValue> found = new TreeMap<>();
     private final Set<Coordinate> skipped;
@@ -67,12 +67,12 @@ public final class TuningSnapshot {
         return Optional.ofNullable(found.get(key));
     }
 
-    /** That the key is as it was read. */
+    /** Returns the condition that a key has not changed since it was read. */
     public Compare unchanged(Bytes key) {
         return Compare.modRevisionIs(key, find(key).map(KeyValue::modRevision).orElse(0L));
     }
 
-    /** The files that hold, or held, policies, by environment and application. */
+    /** Returns the files that contain or once contained policies, by environment and application. */
     public SortedMap<String, List<Coordinate>> sources() {
         SortedMap<String, List<Coordinate>> files = new TreeMap<>();
         for (Bytes key : found.keySet()) {
@@ -84,7 +84,7 @@ public final class TuningSnapshot {
         return files;
     }
 
-    /** Where and by whom automation of the policy is switched off, or held; empty when it is not. */
+    /** Describes the kill switch or pause that covers the policy, with its scope and author; empty if there is none. */
     public String killed(PolicyId policy, long nowMillis) {
         for (Bytes key : switches(policy)) {
             Optional<ManualOverride> set = hold(key, nowMillis);
@@ -101,7 +101,7 @@ public final class TuningSnapshot {
         return switches(policy).stream().anyMatch(key -> hold(key, nowMillis).isPresent());
     }
 
-    /** The keys that may switch the policy off. */
+    /** Returns the keys of the kill switches that would cover the policy. */
     private static List<Bytes> switches(PolicyId policy) {
         return List.of(
                 TuneKeys.killSwitch("", ""),
@@ -109,7 +109,7 @@ public final class TuningSnapshot {
                 TuneKeys.killSwitch(policy.environment(), policy.application()));
     }
 
-    /** Why a person keeps the key; empty when nobody does. */
+    /** Describes the pin on a key; empty if there is none. */
     public String pinned(PolicyId policy, String key, long nowMillis) {
         return hold(TuneKeys.pin(policy.environment(), policy.application(), key), nowMillis)
                 .map(ManualOverride::words)
@@ -120,7 +120,7 @@ public final class TuningSnapshot {
         return find(key).map(each -> ManualOverride.decode(each.value())).filter(each -> each.holds(nowMillis));
     }
 
-    /** That nobody has switched off, held or pinned anything meanwhile. */
+    /** Returns the conditions that no kill switch, pause or pin has changed since this snapshot. */
     public List<Compare> requireNoNewOverride(PolicyId policy, String key) {
         List<Compare> compares = new ArrayList<>();
         for (Bytes each : switches(policy)) compares.add(unchanged(each));

@@ -30,7 +30,7 @@ public final class Backtest {
     public static final int TICKS_MAX = 10_000;
 
     private static final int EXCERPT_LENGTH = 512;
-    private static final int CHANGES_TOLD = 200;
+    private static final int CHANGES_LISTED_MAX = 200;
 
     private Backtest() {}
 
@@ -86,16 +86,16 @@ public final class Backtest {
             long now = span.fromMillis() + i * tickMillis;
             PolicyInputs inputs =
                     PolicyInputs.read(policy, query.at(now), currentFacts).withDeclared(start);
-            GuardFacts around = GuardFacts.none(now)
-                    .held("", "", policy.frozen(now))
+            GuardFacts guardFacts = GuardFacts.none(now)
+                    .withOverrides("", "", policy.frozen(now))
                     .binding(inputs.binding())
                     .budgets(budget.at(now), Budget.full(60, now));
-            Tick tick = new Tick(now, tickMillis, Mode.AUTO, current, start, 1, inputs.signals(), around);
+            Tick tick = new Tick(now, tickMillis, Mode.AUTO, current, start, 1, inputs.signals(), guardFacts);
             Decision decision = decider.decide(tick, memory);
             memory = decision.after();
             if (decision.applies()) {
                 Setting to = decision.guards().to();
-                if (changes++ < CHANGES_TOLD)
+                if (changes++ < CHANGES_LISTED_MAX)
                     told.add(new Change(
                             now,
                             shorten(current),

@@ -42,11 +42,11 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     private static final double SHIFT = 0.1;
     private static final int SHIFTS = 3;
     /** If the incumbent's reward changes by this share, and by this many standard errors, the system has changed. */
-    private static final double LEAP = 0.15;
+    private static final double JUMP = 0.15;
 
-    private static final double LEAP_ERRORS = 3;
+    private static final double JUMP_ERRORS = 3;
     /** The weight of a new measurement in the moving average of the reward. */
-    private static final double LEARNT = 0.3;
+    private static final double REWARD_WEIGHT = 0.3;
 
     private static final long DAY_MILLIS = 24L * 3_600_000;
 
@@ -156,11 +156,11 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     public double[] candidate(State state, long nowMillis) {
         if (state.converged()) return new double[0];
         if (state.regret() >= regretPerDay && nowMillis - state.dayMillis() < DAY_MILLIS) return new double[0];
-        return aimed(state);
+        return nextValues(state);
     }
 
     /** Returns the values of the next trial, whether or not a trial is allowed. */
-    public double[] aimed(State state) {
+    public double[] nextValues(State state) {
         return values(state, state.turn(), aim(state.turn(), state.axes().get(state.turn())));
     }
 
@@ -171,7 +171,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
      * @param allowed tests whether the next trial of a state may run
      * @param reward the incumbent's current reward
      */
-    public State cautious(State state, Predicate<State> allowed, double reward, long nowMillis) {
+    public State findAllowedTrial(State state, Predicate<State> allowed, double reward, long nowMillis) {
         State now = state;
         // Terminates, because each iteration halves a step or counts a loss.
         while (!now.converged() && !allowed.test(now)) {
@@ -181,7 +181,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
                             now,
                             new Axis(axis.place(), Math.max(0.5 * axis.step(), STEP_MIN), axis.direction(), 0),
                             now.turn())
-                    : turned(
+                    : advance(
                             now,
                             new Axis(axis.place(), axis.step(), -towards(axis), axis.losses() + 1),
                             reward,
@@ -208,7 +208,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     }
 
     /** Advances to the next key that has not settled. The search converges when all have settled. */
-    private static State turned(State state, Axis next, double reward, long nowMillis) {
+    private static State advance(State state, Axis next, double reward, long nowMillis) {
         State now = moved(state, next, state.turn());
         boolean settled = now.axes().stream().allMatch(Axis::settled);
         int turn = state.turn();
@@ -255,27 +255,27 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
         long day = newDay ? nowMillis : state.dayMillis();
         State counted = new State(
                 state.axes(), state.turn(), state.restedMillis(), state.reward(), state.shifts(), regret, day);
-        boolean leapt = leapt(state, trial, reward);
-        double known = known(state, reward, leapt);
+        boolean jumped = hasJumped(state, trial, reward);
+        double known = estimateReward(state, reward, jumped);
         // The winner is the new incumbent.
         if (won) known += trial.difference() * Math.abs(known);
         // A key that has settled waits for the others.
-        return leapt
-                ? widened(turned(counted, widened(next), known, nowMillis))
-                : turned(counted, next, known, nowMillis);
+        return jumped
+                ? widened(advance(counted, widened(next), known, nowMillis))
+                : advance(counted, next, known, nowMillis);
     }
 
-    private static boolean leapt(State state, Trial trial, double reward) {
+    private static boolean hasJumped(State state, Trial trial, double reward) {
         if (state.reward() == 0 || Double.isNaN(reward)) return false;
         double error = Double.isFinite(trial.standardError()) ? trial.standardError() : 0;
-        double noise = Math.max(LEAP, LEAP_ERRORS * error);
+        double noise = Math.max(JUMP, JUMP_ERRORS * error);
         return Math.abs(reward - state.reward()) > noise * Math.abs(state.reward());
     }
 
-    private static double known(State state, double reward, boolean leapt) {
+    private static double estimateReward(State state, double reward, boolean jumped) {
         if (Double.isNaN(reward)) return state.reward();
-        boolean anew = leapt || state.reward() == 0;
-        return anew ? reward : state.reward() + LEARNT * (reward - state.reward());
+        boolean reset = jumped || state.reward() == 0;
+        return reset ? reward : state.reward() + REWARD_WEIGHT * (reward - state.reward());
     }
 
     /** Raises every step to at least its initial size, because the optimum has probably moved. */
@@ -292,7 +292,7 @@ public record HillClimb(List<ValueRange> ranges, double minGain, double regretPe
     /**
      * Checks the reward of a converged search, and resumes the search if the reward has shifted or a day has passed.
      */
-    public State rested(State state, double reward, long nowMillis) {
+    public State resumeIfShifted(State state, double reward, long nowMillis) {
         if (!state.converged()) return state;
         boolean shifted = Math.abs(reward - state.reward()) > SHIFT * Math.abs(state.reward());
         int shifts = shifted ? state.shifts() + 1 : 0;

@@ -20,7 +20,7 @@ public record Claim(String policy, boolean acts, int priority, boolean safest, S
      * @param others the claims of the other policies on the same key
      * @param relief the safe direction of the key
      */
-    public String against(List<Claim> others, ValueRange.Relief relief) {
+    public String findConflict(List<Claim> others, ValueRange.Relief relief) {
         for (Claim other : others) {
             if (!other.acts || other.policy.equals(policy)) continue;
             if (safest && other.safest) {

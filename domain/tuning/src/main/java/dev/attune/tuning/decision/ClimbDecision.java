@@ -107,7 +107,7 @@ public record ClimbDecision(
     }
 
     /** Returns whether a record is a hill climbing decision. */
-    public static boolean isOne(Bytes record) {
+    public static boolean isClimbRecord(Bytes record) {
         return new Decoder(record).byteValue() == FORMAT;
     }
 

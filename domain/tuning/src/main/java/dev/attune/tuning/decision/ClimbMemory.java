@@ -48,7 +48,7 @@ public record ClimbMemory(
     }
 
     /** Returns whether a trial is running. */
-    public boolean tries() {
+    public boolean hasRunningTrial() {
         return trialSinceMillis != Long.MAX_VALUE;
     }
 
@@ -58,14 +58,14 @@ public record ClimbMemory(
     }
 
     /** Returns the state after the running trial has ended. */
-    ClimbMemory tried(HillClimb.State next, SafetyBound known, GuardState state, long nowMillis) {
+    ClimbMemory afterTrial(HillClimb.State next, SafetyBound known, GuardState state, long nowMillis) {
         List<Span> spans = new ArrayList<>(trials);
         spans.add(new Span(trialSinceMillis, nowMillis));
         if (spans.size() > TRIALS_MAX) spans.remove(0);
         return new ClimbMemory(next, known, state, Long.MAX_VALUE, spans, tripped);
     }
 
-    ClimbMemory looked(HillClimb.State next, SafetyBound known) {
+    ClimbMemory withSearch(HillClimb.State next, SafetyBound known) {
         return new ClimbMemory(next, known, guards, trialSinceMillis, trials, tripped);
     }
 

@@ -102,7 +102,7 @@ public record ClimbTick(
     }
 
     /** Returns a copy with other inputs for the safety checks. */
-    public ClimbTick knowing(GuardFacts changed) {
+    public ClimbTick withFacts(GuardFacts changed) {
         return new ClimbTick(nowMillis, mode, current, acknowledged, changed, trial, measured);
     }
 

@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 public record Climber(
         String policy, String version, List<String> keys, HillClimb climb, GuardChain guards, long trialMillis) {
     /** A trial that has too little data after this multiple of its duration counts as lost. */
-    private static final int PATIENCE = 3;
+    private static final int TIMEOUT_FACTOR = 3;
 
     /** A difference ends a trial early if it exceeds this share and this many standard errors. */
-    private static final double PLAIN_MIN = 0.1;
+    private static final double CLEAR_MIN = 0.1;
 
-    private static final double PLAIN_ERRORS = 4;
+    private static final double CLEAR_ERRORS = 4;
     /** A clear loss needs one window. A clear gain needs two, because it is released to all instances. */
-    private static final int PLAIN_GAIN_WINDOWS = 2;
+    private static final int CLEAR_GAIN_WINDOWS = 2;
 
     private static final String NEXT = "that is the next step of the climb";
     private static final double ACKNOWLEDGED_MIN = 0.9;
@@ -49,57 +49,60 @@ public record Climber(
 
     /** Runs one tick. */
     public ClimbDecision decide(ClimbTick tick, ClimbMemory memory) {
-        if (memory.tries()) return tried(tick, memory);
+        if (memory.hasRunningTrial()) return evaluateTrial(tick, memory);
         if (tick.mode() == Mode.OFF) return ended(tick, memory, Step.OFF, "the policy is off", memory);
         return next(tick, memory);
     }
 
-    private ClimbDecision tried(ClimbTick tick, ClimbMemory memory) {
+    private ClimbDecision evaluateTrial(ClimbTick tick, ClimbMemory memory) {
         ClimbTick.Measured seen = tick.measured();
         HillClimb.State search = memory.search();
         SafetyBound caution = memory.caution().measured(climb.places(search, search.turn()), seen.candidateLoad());
         if (!seen.broken().isEmpty())
-            return judged(tick, memory, caution, trial(tick, memory, known(seen.difference()), 0, true), seen.broken());
-        String forbidden = forbidden(tick);
+            return concludeTrial(
+                    tick, memory, caution, trial(tick, memory, zeroIfNaN(seen.difference()), 0, true), seen.broken());
+        String forbidden = findAbortReason(tick);
         if (!forbidden.isEmpty()) {
-            ClimbMemory after = memory.tried(search, memory.caution(), memory.guards(), tick.nowMillis());
-            return shown(tick, memory, Step.WITHDRAWN, forbidden, after);
+            ClimbMemory after = memory.afterTrial(search, memory.caution(), memory.guards(), tick.nowMillis());
+            return trialDecision(tick, memory, Step.WITHDRAWN, forbidden, after);
         }
         if (tick.trial().appliedMillis() == ClimbTick.NOT_YET)
-            return shown(tick, memory, Step.WATCH, "not all of them have it yet", memory);
-        if (plain(seen)) return judged(tick, memory, caution, trial(tick, memory), "it plainly " + words(seen));
+            return trialDecision(tick, memory, Step.WATCH, "not all of them have it yet", memory);
+        if (isClear(seen))
+            return concludeTrial(tick, memory, caution, trial(tick, memory), "it plainly " + describe(seen));
         long runs = tick.nowMillis() - tick.trial().appliedMillis();
         if (runs < trialMillis)
-            return shown(tick, memory, Step.WATCH, "they have had it for " + Math.max(0, runs) / 1_000 + " s", memory);
+            return trialDecision(
+                    tick, memory, Step.WATCH, "they have had it for " + Math.max(0, runs) / 1_000 + " s", memory);
         if (!seen.missing().isEmpty() || Double.isNaN(seen.difference())) {
-            if (runs < PATIENCE * trialMillis)
-                return shown(tick, memory, Step.WATCH, "too little is known: " + seen.missing(), memory);
+            if (runs < TIMEOUT_FACTOR * trialMillis)
+                return trialDecision(tick, memory, Step.WATCH, "too little is known: " + seen.missing(), memory);
             HillClimb.Trial unknown = trial(tick, memory, 0, Double.POSITIVE_INFINITY, false);
-            return judged(tick, memory, memory.caution(), unknown, "too little was measured: " + seen.missing());
+            return concludeTrial(tick, memory, memory.caution(), unknown, "too little was measured: " + seen.missing());
         }
-        return judged(tick, memory, caution, trial(tick, memory), "it " + words(seen));
+        return concludeTrial(tick, memory, caution, trial(tick, memory), "it " + describe(seen));
     }
 
-    private static boolean plain(ClimbTick.Measured seen) {
+    private static boolean isClear(ClimbTick.Measured seen) {
         double size = Math.abs(seen.difference());
-        int enough = seen.difference() > 0 ? PLAIN_GAIN_WINDOWS : 1;
-        return seen.windows() >= enough && size > PLAIN_MIN && size > PLAIN_ERRORS * seen.standardError();
+        int enough = seen.difference() > 0 ? CLEAR_GAIN_WINDOWS : 1;
+        return seen.windows() >= enough && size > CLEAR_MIN && size > CLEAR_ERRORS * seen.standardError();
     }
 
-    private static String words(ClimbTick.Measured seen) {
+    private static String describe(ClimbTick.Measured seen) {
         return String.format(
                 Locale.ROOT, "measured %+.1f %% (\u00b1 %.1f)", seen.difference() * 100, seen.standardError() * 100);
     }
 
     /** Returns why a trial must be aborted regardless of its measurements; empty if it may continue. */
-    private static String forbidden(ClimbTick tick) {
+    private static String findAbortReason(ClimbTick tick) {
         GuardFacts facts = tick.facts();
         if (!tick.trial().spoilt().isEmpty()) return tick.trial().spoilt();
         if (tick.mode().compareTo(Mode.APPROVE) < 0) return "the policy may not try by itself any more";
-        if (!facts.killed().isEmpty()) return words(RefusalReason.KILLED, facts.killed());
-        if (!facts.pinned().isEmpty()) return words(RefusalReason.PINNED, facts.pinned());
-        if (!facts.frozen().isEmpty()) return words(RefusalReason.FROZEN, facts.frozen());
-        return facts.busy().isEmpty() ? "" : words(RefusalReason.BUSY, facts.busy());
+        if (!facts.killed().isEmpty()) return describe(RefusalReason.KILLED, facts.killed());
+        if (!facts.pinned().isEmpty()) return describe(RefusalReason.PINNED, facts.pinned());
+        if (!facts.frozen().isEmpty()) return describe(RefusalReason.FROZEN, facts.frozen());
+        return facts.busy().isEmpty() ? "" : describe(RefusalReason.BUSY, facts.busy());
     }
 
     private static HillClimb.Trial trial(ClimbTick tick, ClimbMemory memory) {
@@ -115,7 +118,7 @@ public record Climber(
                 difference, standardError, broken, tick.trial().trying() / instances * day);
     }
 
-    private ClimbDecision judged(
+    private ClimbDecision concludeTrial(
             ClimbTick tick, ClimbMemory memory, SafetyBound caution, HillClimb.Trial trial, String reason) {
         HillClimb.State before = memory.search();
         long now = tick.nowMillis();
@@ -125,11 +128,11 @@ public record Climber(
         int turn = before.turn();
         if (trial.broken())
             state = state.rolledBack(
-                    ClimbMemory.of(keys.get(turn), tried(before).get(turn)),
+                    ClimbMemory.of(keys.get(turn), candidateValues(before).get(turn)),
                     Setting.of(climb.incumbent(before)[turn]),
                     now);
         Step step = trial.broken() ? Step.HURT : won ? Step.WON : Step.LOST;
-        return shown(tick, memory, step, reason, memory.tried(after, caution, state, now));
+        return trialDecision(tick, memory, step, reason, memory.afterTrial(after, caution, state, now));
     }
 
     private ClimbDecision next(ClimbTick tick, ClimbMemory memory) {
@@ -139,30 +142,30 @@ public record Climber(
         long now = tick.nowMillis();
         double[] current = tick.current().stream().mapToDouble(Setting::number).toArray();
         HillClimb.State search = climb.follow(memory.search(), current, now);
-        ClimbMemory here = memory.looked(search, memory.caution());
-        GuardOutcome standing = guards.standing(
+        ClimbMemory here = memory.withSearch(search, memory.caution());
+        GuardOutcome standing = guards.checkStanding(
                 tick.current().get(search.turn()), tick.measured().missing(), tick.facts(), here.guards());
         if (standing.refusal() != null) return refused(tick, memory, here, standing.refusal(), standing.detail());
         if (tick.acknowledged() < ACKNOWLEDGED_MIN) {
             String have = StrictMath.round(tick.acknowledged() * 100) + " % have it";
             return refused(tick, memory, here, RefusalReason.UNACKNOWLEDGED, have);
         }
-        double reward = known(tick.measured().reward());
+        double reward = zeroIfNaN(tick.measured().reward());
         SafetyBound caution = here.caution()
                 .measured(climb.places(search, -1), tick.measured().load());
-        search = climb.rested(search, reward, now);
+        search = climb.resumeIfShifted(search, reward, now);
         if (!search.converged())
-            search = climb.cautious(search, each -> allowed(each, caution, memory, tick), reward, now);
-        ClimbMemory looked = here.looked(search, caution);
+            search = climb.findAllowedTrial(search, each -> allowed(each, caution, memory, tick), reward, now);
+        ClimbMemory looked = here.withSearch(search, caution);
         if (search.converged()) return ended(tick, memory, Step.REST, "no step around is better or allowed", looked);
         if (climb.candidate(search, now).length == 0)
             return ended(tick, memory, Step.REST, "trials have cost enough for a day", looked);
-        return begun(tick, memory, looked);
+        return startTrial(tick, memory, looked);
     }
 
     private boolean allowed(HillClimb.State search, SafetyBound caution, ClimbMemory memory, ClimbTick tick) {
         int turn = search.turn();
-        Setting candidate = tried(search).get(turn);
+        Setting candidate = candidateValues(search).get(turn);
         boolean growth = candidate.number() > climb.incumbent(search)[turn];
         GuardFacts.Binding binding = tick.facts().binding();
         if (growth && (binding == GuardFacts.Binding.NO || binding == GuardFacts.Binding.UNKNOWN)) return false;
@@ -171,7 +174,7 @@ public record Climber(
     }
 
     /** Runs the safety checks of a new trial, then starts, proposes or recommends it according to the mode. */
-    private ClimbDecision begun(ClimbTick tick, ClimbMemory memory, ClimbMemory looked) {
+    private ClimbDecision startTrial(ClimbTick tick, ClimbMemory memory, ClimbMemory looked) {
         long now = tick.nowMillis();
         GuardFacts facts = tick.facts();
         GuardState state = looked.guards();
@@ -191,7 +194,7 @@ public record Climber(
             return refused(tick, memory, looked, RefusalReason.BLAST, "of the environment");
         if (tick.trial().trying() >= tick.trial().instances())
             return refused(tick, memory, looked, RefusalReason.NO_DATA, "nobody is left to compare with");
-        List<Setting> to = tried(looked.search());
+        List<Setting> to = candidateValues(looked.search());
         if (!looked.tripped().isEmpty())
             return decision(tick, memory, Step.SHOWN, to, "the climb is tripped: " + looked.tripped(), looked);
         return switch (tick.mode()) {
@@ -203,12 +206,12 @@ public record Climber(
 
     private ClimbDecision refused(
             ClimbTick tick, ClimbMemory before, ClimbMemory after, RefusalReason refusal, String detail) {
-        String reason = words(refusal, detail) + " [" + refusal + "]";
+        String reason = describe(refusal, detail) + " [" + refusal + "]";
         return new ClimbDecision(
                 policy, version, keys, tick, before, Step.REFUSED, tick.current(), refusal, reason, after);
     }
 
-    private static String words(RefusalReason refusal, String detail) {
+    private static String describe(RefusalReason refusal, String detail) {
         return refusal.words() + (detail.isEmpty() ? "" : " (" + detail + ")");
     }
 
@@ -217,8 +220,9 @@ public record Climber(
     }
 
     /** Returns a decision about the running trial. */
-    private ClimbDecision shown(ClimbTick tick, ClimbMemory before, Step step, String reason, ClimbMemory after) {
-        return decision(tick, before, step, tried(before.search()), reason, after);
+    private ClimbDecision trialDecision(
+            ClimbTick tick, ClimbMemory before, Step step, String reason, ClimbMemory after) {
+        return decision(tick, before, step, candidateValues(before.search()), reason, after);
     }
 
     private ClimbDecision decision(
@@ -227,14 +231,14 @@ public record Climber(
         return new ClimbDecision(policy, version, keys, tick, before, step, to, none, reason, after);
     }
 
-    private static double known(double value) {
+    private static double zeroIfNaN(double value) {
         return Double.isNaN(value) ? 0 : value;
     }
 
     /** Returns the values of the next candidate. */
-    private List<Setting> tried(HillClimb.State search) {
+    private List<Setting> candidateValues(HillClimb.State search) {
         List<Setting> settings = new ArrayList<>();
-        for (double each : climb.aimed(search)) settings.add(Setting.of(each));
+        for (double each : climb.nextValues(search)) settings.add(Setting.of(each));
         return settings;
     }
 }

@@ -45,17 +45,17 @@ public record Decider(
     /** Runs one tick. */
     public Decision decide(Tick tick, Memory memory) {
         if (tick.mode() == Mode.OFF) return ended(tick, memory, memory, none(tick, "the policy is off"), Outcome.OFF);
-        Memory now = noted(tick, memory);
-        GuardOutcome standing = guards.standing(tick.current(), tick.missing(), tick.facts(), now.guards());
+        Memory now = trackMissingData(tick, memory);
+        GuardOutcome standing = guards.checkStanding(tick.current(), tick.missing(), tick.facts(), now.guards());
         if (standing.refusal() == RefusalReason.NO_DATA) {
-            GuardOutcome known = guards.standing(tick.current(), "", tick.facts(), now.guards());
+            GuardOutcome known = guards.checkStanding(tick.current(), "", tick.facts(), now.guards());
             if (known.refusal() == null && controller instanceof GoalController goal) {
                 Optional<GoalStep> undo = goal.stepWithoutData(now.goal(), observe(tick, now));
-                if (undo.isPresent()) return carryOut(undo.get(), tick, memory, now, known.passed());
+                if (undo.isPresent()) return applyStep(undo.get(), tick, memory, now, known.passed());
             }
             Proposal fallback = fallback(tick, now);
             if (known.refusal() == null && fallback.change())
-                return submitted(tick, memory, now, now.threshold(), fallback, ChangeKind.ADJUSTMENT, known.passed());
+                return submit(tick, memory, now, now.threshold(), fallback, ChangeKind.ADJUSTMENT, known.passed());
         }
         if (standing.refusal() != null) return refused(tick, memory, now, none(tick, "not evaluated"), standing);
         if (tick.acknowledged() < ACKNOWLEDGED_MIN) {
@@ -72,7 +72,7 @@ public record Decider(
         return controller.match(new Controller.Cases<>() {
             @Override
             public Decision goal(GoalController goal) {
-                return carryOut(goal.step(now.goal(), observe(tick, now)), tick, memory, now, standing.passed());
+                return applyStep(goal.step(now.goal(), observe(tick, now)), tick, memory, now, standing.passed());
             }
 
             @Override
@@ -89,7 +89,7 @@ public record Decider(
      * @param asked the decision that made the proposal
      * @param memory the policy's current memory
      */
-    public Memory agreed(RecordedDecision asked, Memory memory, long nowMillis) {
+    public Memory afterApproval(RecordedDecision asked, Memory memory, long nowMillis) {
         Tick then = asked.tick();
         Tick acting = new Tick(
                 then.nowMillis(),
@@ -113,7 +113,7 @@ public record Decider(
                 true,
                 "the total over all instances is exceeded",
                 new TreeMap<>(Map.of(Tick.CEILING, tick.ceiling())));
-        return submitted(tick, before, now, now.threshold(), lower, ChangeKind.RESTORE, passed);
+        return submit(tick, before, now, now.threshold(), lower, ChangeKind.RESTORE, passed);
     }
 
     private static GoalObservation observe(Tick tick, Memory memory) {
@@ -135,12 +135,12 @@ public record Decider(
     }
 
     /** A step that stops the policy still makes its own change, which undoes the earlier ones. */
-    private Decision carryOut(GoalStep step, Tick tick, Memory before, Memory now, List<String> passed) {
+    private Decision applyStep(GoalStep step, Tick tick, Memory before, Memory now, List<String> passed) {
         Memory learned = now.withGoal(step.state());
         Proposal proposal = step.proposal();
         if (!proposal.change()) return ended(tick, before, learned.trip(step.stop()), proposal, Outcome.NOTHING);
         ChangeKind kind = step.restores() ? ChangeKind.RESTORE : ChangeKind.ADJUSTMENT;
-        Decision made = submitted(tick, before, learned, learned.threshold(), proposal, kind, passed);
+        Decision made = submit(tick, before, learned, learned.threshold(), proposal, kind, passed);
         double predicted = step.prediction().applyAsDouble(made.guards().to().number());
         boolean predicts = made.outcome() != Outcome.REFUSED && made.proposal().change() && Double.isFinite(predicted);
         return new Decision(
@@ -166,11 +166,11 @@ public record Decider(
         if (!result.proposal().change())
             return ended(tick, before, now.withThreshold(result.state()), result.proposal(), Outcome.NOTHING);
         ChangeKind kind = kind(result.proposal(), tick.current(), now.threshold());
-        return submitted(tick, before, now, result.state(), result.proposal(), kind, passed);
+        return submit(tick, before, now, result.state(), result.proposal(), kind, passed);
     }
 
     /** Runs the safety checks. The state machine advances to {@code reached} only if they pass; else it retries. */
-    private Decision submitted(
+    private Decision submit(
             Tick tick,
             Memory before,
             Memory now,
@@ -247,7 +247,7 @@ public record Decider(
         return new Proposal(to, true, true, "signals have been missing for too long", Collections.emptySortedMap());
     }
 
-    private static Memory noted(Tick tick, Memory memory) {
+    private static Memory trackMissingData(Tick tick, Memory memory) {
         long since =
                 tick.missing().isEmpty() ? Long.MAX_VALUE : Math.min(memory.missingSinceMillis(), tick.nowMillis());
         return memory.withMissingSince(since);

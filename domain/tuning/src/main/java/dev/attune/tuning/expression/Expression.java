@@ -24,12 +24,12 @@ public final class Expression {
     private final CelRuntime.Program program;
     private final Map<String, Object> variables = new TreeMap<>();
 
-    Expression(String text, Rewriting rewriting, CelRuntime.Program program) {
+    Expression(String text, CelRewriter rewriting, CelRuntime.Program program) {
         this.text = text;
         this.selectors = List.copyOf(rewriting.selectors());
         this.longestWindowMillis = StrictMath.round(rewriting.longestSeconds() * 1_000);
         this.program = program;
-        for (int i = 0; i < selectors.size(); i++) variables.put(Rewriting.VARIABLE + i, selectors.get(i));
+        for (int i = 0; i < selectors.size(); i++) variables.put(CelRewriter.VARIABLE + i, selectors.get(i));
     }
 
     /** Returns whether the text of an expression may call a function. */

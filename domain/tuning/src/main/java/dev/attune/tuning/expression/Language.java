@@ -73,19 +73,19 @@ public final class Language {
         try {
             return compileRewritten(text, result);
         } catch (ExpressionException e) {
-            if (text.length() <= Rewriting.LENGTH_MAX) PromQlHints.reject(text);
+            if (text.length() <= CelRewriter.LENGTH_MAX) PromQlHints.reject(text);
             throw e;
         }
     }
 
     private Expression compileRewritten(String text, Result result) {
-        Rewriting rewriting = Rewriting.of(text);
+        CelRewriter rewriting = CelRewriter.of(text);
         CelCompilerBuilder compiler = CelCompilerFactory.standardCelCompilerBuilder()
                 .setOptions(OPTIONS)
                 .setStandardMacros()
                 .setResultType(result == Result.NUMBER ? SimpleType.DOUBLE : SimpleType.BOOL)
                 .addFunctionDeclarations(declarations);
-        for (int i = 0; i < rewriting.selectors().size(); i++) compiler.addVar(Rewriting.VARIABLE + i, SELECTOR);
+        for (int i = 0; i < rewriting.selectors().size(); i++) compiler.addVar(CelRewriter.VARIABLE + i, SELECTOR);
         try {
             CelAbstractSyntaxTree tree =
                     compiler.build().compile(rewriting.cel()).getAst();
@@ -115,13 +115,13 @@ public final class Language {
     }
 
     /** Rewrites a message of the CEL type checker so that it refers to the original text. */
-    private static String problem(String message, Rewriting rewriting) {
+    private static String problem(String message, CelRewriter rewriting) {
         String problem = message.replace(" (in container '')", "").replaceFirst(" \\(candidates: .*", "");
         for (Function function : Function.values())
             if (problem.contains("overload for '" + function.celName + "'")) problem += "; write " + function.example();
         for (int i = rewriting.selectors().size() - 1; i >= 0; i--)
             problem = problem.replace(
-                    Rewriting.VARIABLE + i, rewriting.selectors().get(i).toString());
+                    CelRewriter.VARIABLE + i, rewriting.selectors().get(i).toString());
         return problem;
     }
 

@@ -28,7 +28,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
      *
      * @param missing describes the missing data; empty if there is none
      */
-    public GuardOutcome standing(Setting current, String missing, GuardFacts facts, GuardState state) {
+    public GuardOutcome checkStanding(Setting current, String missing, GuardFacts facts, GuardState state) {
         List<String> passed = new ArrayList<>();
         List<StandingCheck> checks = List.of(
                 new StandingCheck("switch", RefusalReason.KILLED, facts.killed()),
@@ -48,7 +48,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
     /** Runs the checks of a proposal that has passed the standing checks. */
     public GuardOutcome check(
             Proposal proposal, Setting current, GuardFacts facts, GuardState before, List<String> standing, long now) {
-        return check(new Walk(proposal, ChangeKind.ADJUSTMENT, current, before, standing, now), facts);
+        return check(new Pass(proposal, ChangeKind.ADJUSTMENT, current, before, standing, now), facts);
     }
 
     /** Runs the checks that apply to a kind of change. */
@@ -60,27 +60,28 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             GuardState before,
             List<String> standing,
             long now) {
-        return check(new Walk(proposal, kind, current, before, standing, now), facts);
+        return check(new Pass(proposal, kind, current, before, standing, now), facts);
     }
 
-    private static GuardOutcome check(Walk walk, GuardFacts facts) {
-        Setting to = walk.clamped();
-        if (walk.refusal == null) walk.worthIt(to);
-        if (walk.refusal == null) to = walk.stabilized(to);
-        if (walk.refusal == null) walk.cooledDown();
-        if (walk.refusal == null) walk.affordable(facts);
-        if (walk.refusal == null) walk.checkNotBlocked(to);
-        if (walk.refusal == null) walk.binding(to, facts);
-        if (walk.refusal == null) walk.smallBlast(facts);
-        Setting allowed = walk.refusal == null ? to : walk.current;
-        boolean free = walk.proposal.urgent() || walk.kind == ChangeKind.FURTHER_RELIEF;
-        GuardState after =
-                walk.refusal != null ? walk.state : free ? walk.state.relieved(walk.now) : walk.state.changed(walk.now);
-        return new GuardOutcome(walk.refusal, walk.detail, allowed, walk.note, walk.passed, after);
+    private static GuardOutcome check(Pass pass, GuardFacts facts) {
+        Setting to = pass.clamped();
+        if (pass.refusal == null) pass.checkSize(to);
+        if (pass.refusal == null) to = pass.stabilized(to);
+        if (pass.refusal == null) pass.checkCooldown();
+        if (pass.refusal == null) pass.checkBudget(facts);
+        if (pass.refusal == null) pass.checkNotBlocked(to);
+        if (pass.refusal == null) pass.binding(to, facts);
+        if (pass.refusal == null) pass.checkConcurrentChanges(facts);
+        Setting allowed = pass.refusal == null ? to : pass.current;
+        boolean free = pass.proposal.urgent() || pass.kind == ChangeKind.FURTHER_RELIEF;
+        GuardState after = pass.refusal != null
+                ? pass.state
+                : free ? pass.state.withUrgentChange(pass.now) : pass.state.changed(pass.now);
+        return new GuardOutcome(pass.refusal, pass.detail, allowed, pass.note, pass.passed, after);
     }
 
     /** One pass over the chain. */
-    private final class Walk {
+    private final class Pass {
         final Proposal proposal;
         final ChangeKind kind;
         final Setting current;
@@ -93,7 +94,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
         String detail = "";
         String note = "";
 
-        Walk(Proposal proposal, ChangeKind kind, Setting current, GuardState state, List<String> standing, long now) {
+        Pass(Proposal proposal, ChangeKind kind, Setting current, GuardState state, List<String> standing, long now) {
             this.kind = kind;
             this.proposal = proposal;
             this.current = current;
@@ -132,7 +133,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             return Setting.of(Math.max(low, Math.min(high, rounded)));
         }
 
-        void worthIt(Setting to) {
+        void checkSize(Setting to) {
             if (to.sameAs(current)) {
                 refuse(RefusalReason.TOO_SMALL, "it would stay " + current.text());
             } else if (to.isNumber() && current.isNumber() && !proposal.urgent() && kind == ChangeKind.ADJUSTMENT) {
@@ -151,7 +152,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
         /** Limits a move in the unsafe direction to the safest proposal within the stabilization window. */
         Setting stabilized(Setting to) {
             if (range == null || !to.isNumber() || !current.isNumber() || limits.stabilizeMillis() == 0) return to;
-            state = state.wished(to.number(), now, limits.stabilizeMillis());
+            state = state.withProposal(to.number(), now, limits.stabilizeMillis());
             int safe = range.relief().sign();
             double direction = Math.signum(to.number() - current.number());
             if (proposal.urgent() || safe == 0 || direction == safe) return to;
@@ -166,14 +167,14 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             return Setting.of(chosen);
         }
 
-        void cooledDown() {
+        void checkCooldown() {
             long wait = proposal.urgent() ? limits.urgentCooldownMillis() : limits.cooldownMillis();
             if (state.changedMillis() != Long.MIN_VALUE && now - state.changedMillis() < wait)
                 refuse(RefusalReason.COOLDOWN, (wait - (now - state.changedMillis())) / 1000 + " s left");
             else passed.add("cooldown");
         }
 
-        void affordable(GuardFacts facts) {
+        void checkBudget(GuardFacts facts) {
             boolean exempt =
                     proposal.urgent() || (kind.relieves() && state.budget().perHour() > 0);
             if (!exempt) {
@@ -206,7 +207,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
             else passed.add("binding");
         }
 
-        void smallBlast(GuardFacts facts) {
+        void checkConcurrentChanges(GuardFacts facts) {
             if (proposal.urgent() || kind.relieves()) passed.add("blast");
             else if (facts.changesInFlight() >= IN_FLIGHT_MAX) refuse(RefusalReason.BLAST, "of the application");
             else if (facts.changesInFlightCluster() >= GuardFacts.ENVIRONMENT_FULL)

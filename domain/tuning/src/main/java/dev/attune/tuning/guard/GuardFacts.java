@@ -50,7 +50,7 @@ public record GuardFacts(
     }
 
     /** Returns a copy with a kill switch, a pin or a freeze. */
-    public GuardFacts held(String killedBy, String pinnedBy, String frozenBy) {
+    public GuardFacts withOverrides(String killedBy, String pinnedBy, String frozenBy) {
         return new GuardFacts(
                 killedBy,
                 pinnedBy,
@@ -80,7 +80,7 @@ public record GuardFacts(
     }
 
     /** Returns a copy with the given concurrent changes and owner. */
-    public GuardFacts amid(String inProgress, String ownedBy, int inFlight, int inFlightCluster) {
+    public GuardFacts withConcurrentChanges(String inProgress, String ownedBy, int inFlight, int inFlightCluster) {
         return new GuardFacts(
                 killed, pinned, frozen, inProgress, ownedBy, binding, inFlight, inFlightCluster, application, cluster);
     }

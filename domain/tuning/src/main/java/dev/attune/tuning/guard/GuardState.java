@@ -36,7 +36,7 @@ public record GuardState(
     }
 
     /** Adds a proposal, and drops those older than {@code keepMillis}. */
-    GuardState wished(double value, long nowMillis, long keepMillis) {
+    GuardState withProposal(double value, long nowMillis, long keepMillis) {
         List<Wish> kept = new ArrayList<>();
         for (Wish wish : wishes) if (wish.atMillis() > nowMillis - keepMillis) kept.add(wish);
         kept.add(new Wish(nowMillis, value));
@@ -45,7 +45,7 @@ public record GuardState(
     }
 
     /** Records an urgent change. It costs no budget, or none would be left to restore the value later. */
-    GuardState relieved(long nowMillis) {
+    GuardState withUrgentChange(long nowMillis) {
         return new GuardState(nowMillis, budget, wishes, quarantines, rollbacks);
     }
 

@@ -27,7 +27,7 @@ final class ActionReader {
         Combine combine = spec.word("combine", Combine.values(), Combine.PRIORITY);
         double priority = spec.number("priority", 0);
         if (priority != StrictMath.rint(priority))
-            throw Fields.mistake(spec.need("priority"), "priority: " + priority + " (expected: a whole number)");
+            throw Fields.error(spec.need("priority"), "priority: " + priority + " (expected: a whole number)");
         String file = spec.text("file", Action.USUAL_FILE);
         long verify = spec.duration(
                 "verify",
@@ -62,7 +62,7 @@ final class ActionReader {
                         spec.node(),
                         () -> new ValueRange(low, high, 1, ValueRange.Scale.LINEAR, ValueRange.Relief.NONE)));
         if (!ranges.isEmpty() && ranges.size() != keys)
-            throw Fields.mistake(spec.node(), "ranges: " + ranges.size() + " (expected: one for each of the keys)");
+            throw Fields.error(spec.node(), "ranges: " + ranges.size() + " (expected: one for each of the keys)");
         return ranges;
     }
 

@@ -13,7 +13,7 @@ final class ExternalGuardReader {
         if (!fields.has("promql")) return new GuardSpec.Alert(guard, fields.text("alert"));
         PromQlTemplate query = Fields.checked(fields.need("promql"), () -> new PromQlTemplate(fields.text("promql")));
         if (Double.isNaN(guard.limit()) && !query.uses("group"))
-            throw Fields.mistake(
+            throw Fields.error(
                     fields.node(),
                     "promql: nothing to compare with (expected: a limit, or $group in the"
                             + " query to compare the canaries with the baseline)");
@@ -23,7 +23,7 @@ final class ExternalGuardReader {
     /** Refuses an expression that is compared between instances but would have the same value for all of them. */
     static Expression requirePerInstance(Expression expression, Node node) {
         if (Expression.calls(expression.text(), "promql") || Expression.calls(expression.text(), "alert"))
-            throw Fields.mistake(
+            throw Fields.error(
                     node,
                     "promql() and alert() have no value for each instance (expected: Attune's own"
                             + " metrics, or a guard with the field promql or alert)");

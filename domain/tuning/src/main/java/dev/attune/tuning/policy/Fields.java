@@ -27,12 +27,12 @@ final class Fields {
 
     Fields(Node node) {
         this.node = node;
-        if (!(node instanceof MappingNode mapping)) throw mistake(node, "expected: a map");
-        if (mapping.getValue().size() > ITEMS_MAX) throw mistake(node, "fields: more than " + ITEMS_MAX);
+        if (!(node instanceof MappingNode mapping)) throw error(node, "expected: a map");
+        if (mapping.getValue().size() > ITEMS_MAX) throw error(node, "fields: more than " + ITEMS_MAX);
         for (NodeTuple tuple : mapping.getValue()) {
-            if (!(tuple.getKeyNode() instanceof ScalarNode key)) throw mistake(tuple.getKeyNode(), "expected: a name");
+            if (!(tuple.getKeyNode() instanceof ScalarNode key)) throw error(tuple.getKeyNode(), "expected: a name");
             if (values.put(key.getValue(), tuple.getValueNode()) != null)
-                throw mistake(key, "field appears twice: " + key.getValue());
+                throw error(key, "field appears twice: " + key.getValue());
             unread.put(key.getValue(), key);
         }
     }
@@ -40,7 +40,7 @@ final class Fields {
     /** Throws if a field was not read. */
     void end() {
         for (Map.Entry<String, Node> each : unread.entrySet())
-            throw mistake(each.getValue(), "unknown field: " + each.getKey());
+            throw error(each.getValue(), "unknown field: " + each.getKey());
     }
 
     boolean has(String name) {
@@ -54,7 +54,7 @@ final class Fields {
 
     Node need(String name) {
         Node found = find(name);
-        if (found == null) throw mistake(node, "missing: " + name);
+        if (found == null) throw error(node, "missing: " + name);
         return found;
     }
 
@@ -72,8 +72,8 @@ final class Fields {
     List<Node> list(String name) {
         Node found = find(name);
         if (found == null) return List.of();
-        if (!(found instanceof SequenceNode sequence)) throw mistake(found, name + ": expected: a list");
-        if (sequence.getValue().size() > ITEMS_MAX) throw mistake(found, name + ": more than " + ITEMS_MAX);
+        if (!(found instanceof SequenceNode sequence)) throw error(found, name + ": expected: a list");
+        if (sequence.getValue().size() > ITEMS_MAX) throw error(found, name + ": more than " + ITEMS_MAX);
         return sequence.getValue();
     }
 
@@ -93,14 +93,13 @@ final class Fields {
 
     static String text(Node node) {
         if (node instanceof ScalarNode scalar && !scalar.getValue().isEmpty()) return scalar.getValue();
-        throw mistake(node, "expected: a text");
+        throw error(node, "expected: a text");
     }
 
     boolean flag(String name) {
         if (!has(name)) return false;
         String text = text(name);
-        if (!text.equals("true") && !text.equals("false"))
-            throw mistake(need(name), name + ": expected: true or false");
+        if (!text.equals("true") && !text.equals("false")) throw error(need(name), name + ": expected: true or false");
         return text.equals("true");
     }
 
@@ -119,13 +118,13 @@ final class Fields {
         } catch (NumberFormatException e) {
             // Reported below, with the position.
         }
-        throw mistake(node, name + ": " + text + " (expected: a number or a share such as 25%)");
+        throw error(node, name + ": " + text + " (expected: a number or a share such as 25%)");
     }
 
     int count(String name, int otherwise) {
         double value = number(name, otherwise);
         if (value != StrictMath.rint(value) || value < 0 || value > 1_000_000)
-            throw mistake(need(name), name + ": " + value + " (expected: a whole number)");
+            throw error(need(name), name + ": " + value + " (expected: a whole number)");
         return (int) value;
     }
 
@@ -148,7 +147,7 @@ final class Fields {
                     default -> 0L;
                 };
         if (unit == 0 || digits == 0 || digits > 6)
-            throw mistake(node, name + ": " + text + " (expected: a duration such as 30s, 2m, 1h, 1d)");
+            throw error(node, name + ": " + text + " (expected: a duration such as 30s, 2m, 1h, 1d)");
         return Long.parseLong(text.substring(0, digits)) * unit;
     }
 
@@ -162,7 +161,7 @@ final class Fields {
             if (word.equals(text)) return each;
             expected.append(expected.isEmpty() ? "" : ", ").append(word);
         }
-        throw mistake(need(name), name + ": " + text + " (expected: one of " + expected + ")");
+        throw error(need(name), name + ": " + text + " (expected: one of " + expected + ")");
     }
 
     Expression expression(String name, Language language, Language.Result result) {
@@ -188,7 +187,7 @@ final class Fields {
         try {
             return value.get();
         } catch (IllegalArgumentException e) {
-            throw mistake(node, String.valueOf(e.getMessage()));
+            throw error(node, String.valueOf(e.getMessage()));
         }
     }
 
@@ -196,7 +195,7 @@ final class Fields {
         return node;
     }
 
-    static PolicyException mistake(Node node, String problem) {
+    static PolicyException error(Node node, String problem) {
         Mark mark = node.getStartMark();
         return new PolicyException(mark.getLine() + 1, mark.getColumn() + 1, problem);
     }

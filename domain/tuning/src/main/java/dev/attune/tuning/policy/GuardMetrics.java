@@ -25,7 +25,7 @@ public final class GuardMetrics {
     }
 
     /** Returns the verdict of a guard that would count nothing because its metrics are not sent. */
-    static Optional<GuardVerdict> judgeUnsent(GuardSpec guard, SentMetrics sent) {
+    static Optional<GuardVerdict> evaluateUnsent(GuardSpec guard, SentMetrics sent) {
         // An expression reports its own missing data, and can have a value without a metric.
         if (guard instanceof GuardSpec.Level) return Optional.empty();
         return findProblem(guard, sent)

@@ -37,7 +37,7 @@ public final class GuardSampler {
         List<String> canary = stage.fleet().on(ComparisonSide.CANARY);
         List<String> baseline = stage.fleet().on(ComparisonSide.BASELINE);
         if (guard instanceof GuardSpec.PromQl promQl && stepsAgo == 0)
-            return new ExternalGuardJudge(query, canary, baseline, stage.change()).sample(promQl);
+            return new ExternalGuardEvaluator(query, canary, baseline, stage.change()).sample(promQl);
         GuardSpec resolved = HttpMetrics.resolve(guard, sent);
         return new GroupValues(end, measure(resolved, canary, end), measure(resolved, baseline, end));
     }

@@ -53,7 +53,7 @@ public record PolicyInputs(SortedMap<String, Evaluation> signals, GuardFacts.Bin
     }
 
     /** Returns these inputs with every value missing for a reason. */
-    public PolicyInputs withheld(String why) {
+    public PolicyInputs withAllMissing(String why) {
         TreeMap<String, Evaluation> missing = new TreeMap<>();
         signals.forEach((name, each) -> missing.put(name, new Evaluation(Double.NaN, why, each.inputs())));
         return new PolicyInputs(missing, binding);

@@ -123,7 +123,7 @@ public final class PolicyReader {
             while (composer.checkNode()) {
                 Node document = composer.getNode();
                 if (documents.size() == POLICIES_MAX)
-                    throw Fields.mistake(document, "policies: more than " + POLICIES_MAX);
+                    throw Fields.error(document, "policies: more than " + POLICIES_MAX);
                 documents.add(document);
             }
         } catch (MarkedYAMLException e) {
@@ -141,7 +141,7 @@ public final class PolicyReader {
     private Policy policy(Fields fields) {
         String version = fields.text("apiVersion", VERSION);
         if (!version.equals(VERSION))
-            throw Fields.mistake(fields.need("apiVersion"), "apiVersion: " + version + " (expected: " + VERSION + ")");
+            throw Fields.error(fields.need("apiVersion"), "apiVersion: " + version + " (expected: " + VERSION + ")");
         String kind = fields.text("kind");
         Fields meta = fields.map("metadata");
         Metadata metadata = Fields.checked(
@@ -160,7 +160,7 @@ public final class PolicyReader {
                         tuning(metadata, spec, fields.map("spec").has("preset"));
                     case "RolloutPolicy" -> rollout(metadata, spec);
                     default ->
-                        throw Fields.mistake(
+                        throw Fields.error(
                                 fields.need("kind"), "kind: " + kind + " (expected: TuningPolicy or RolloutPolicy)");
                 };
         spec.end();
@@ -190,7 +190,7 @@ public final class PolicyReader {
         }
         Action action = ActionReader.read(spec, keys.size(), rhythm, guards.isEmpty() && setsOnlyWords(method));
         if (method instanceof Method.ByGoal && action.ranges().isEmpty())
-            throw Fields.mistake(spec.node(), "range: none (expected: a range or an envelope for the goal's key)");
+            throw Fields.error(spec.node(), "range: none (expected: a range or an envelope for the goal's key)");
         return Fields.checked(
                 spec.node(),
                 () -> new TuningPolicy(metadata, mode, keys, method, action, binding, guards, rhythm, freezes));
@@ -205,20 +205,20 @@ public final class PolicyReader {
 
     private Method method(Fields spec, boolean preset) {
         int methods = (spec.has("goal") ? 1 : 0) + (spec.has("steps") ? 1 : 0) + (spec.has("maximize") ? 1 : 0);
-        if (methods != 1) throw Fields.mistake(spec.node(), "expected: exactly one of goal, steps, maximize");
+        if (methods != 1) throw Fields.error(spec.node(), "expected: exactly one of goal, steps, maximize");
         if (spec.has("goal")) return goal(spec.map("goal"), preset);
         if (spec.has("steps")) return threshold(spec);
         String name = spec.text("method", "hillclimb");
         if (!name.equals("hillclimb"))
-            throw Fields.mistake(spec.need("method"), "method: " + name + " (expected: hillclimb)");
+            throw Fields.error(spec.need("method"), "method: " + name + " (expected: hillclimb)");
         double cohort = spec.number("cohort", 0.2);
         double regret = spec.number("maxRegretPerDay", 0.02);
         if (!(cohort > 0 && cohort <= 0.5))
-            throw Fields.mistake(spec.node(), "cohort: " + cohort + " (expected: 0..50%)");
-        if (!(regret > 0)) throw Fields.mistake(spec.node(), "maxRegretPerDay: " + regret + " (expected: > 0)");
+            throw Fields.error(spec.node(), "cohort: " + cohort + " (expected: 0..50%)");
+        if (!(regret > 0)) throw Fields.error(spec.node(), "maxRegretPerDay: " + regret + " (expected: > 0)");
         int windows = spec.count("windows", 4);
         if (windows < 1 || windows > 60)
-            throw Fields.mistake(spec.need("windows"), "windows: " + windows + " (expected: 1..60)");
+            throw Fields.error(spec.need("windows"), "windows: " + windows + " (expected: 1..60)");
         return new Method.ByClimb(
                 ExternalGuardReader.requirePerInstance(
                         readExpression(spec, "maximize", Result.NUMBER), spec.need("maximize")),
@@ -232,7 +232,7 @@ public final class PolicyReader {
                 ? Goal.Direction.BELOW
                 : goal.has("above") ? Goal.Direction.ABOVE : Goal.Direction.TRACK;
         if (direction == Goal.Direction.TRACK && !goal.has("track"))
-            throw Fields.mistake(goal.node(), "expected: one of below, above, track");
+            throw Fields.error(goal.node(), "expected: one of below, above, track");
         String side = direction.name().toLowerCase(java.util.Locale.ROOT);
         double value = Fields.number(goal.need(side), side);
         Goal.Kind kind = goal.word("kind", Goal.Kind.values(), Goal.Kind.SOFT);
@@ -260,9 +260,9 @@ public final class PolicyReader {
         if (!fields.has("helps")) return 0;
         int helps = fields.word("helps", Helps.values(), Helps.HIGHER) == Helps.HIGHER ? 1 : -1;
         if (goal.direction() == Goal.Direction.TRACK)
-            throw Fields.mistake(fields.need("helps"), "helps: with track (expected: below or above)");
+            throw Fields.error(fields.need("helps"), "helps: with track (expected: below or above)");
         if (gain * helps * goal.wantedChange(goal.value()) < 0)
-            throw Fields.mistake(
+            throw Fields.error(
                     fields.need("helps"), "helps: contradicts the sign of gain (expected: the same direction)");
         return helps;
     }
@@ -300,7 +300,7 @@ public final class PolicyReader {
     }
 
     private static ThresholdController.Step step(Fields step, boolean sized, List<String> warnings) {
-        if (step.has("set") == step.has("change")) throw Fields.mistake(step.node(), "expected: either set or change");
+        if (step.has("set") == step.has("change")) throw Fields.error(step.node(), "expected: either set or change");
         double at = sized ? Fields.number(step.need("size"), "size") : Double.NEGATIVE_INFINITY;
         double factor = step.has("change") ? 1 + step.number("change", 0) : Double.NaN;
         if (Math.abs(factor - 1) >= 1 && !step.text("change").endsWith("%"))
@@ -329,7 +329,7 @@ public final class PolicyReader {
                 fields.word("http", GuardSpec.Http.Aspect.values(), GuardSpec.Http.Aspect.ERRORS);
         boolean limited = aspect != GuardSpec.Http.Aspect.ERRORS && fields.has("limit");
         if (limited || given.scale() != Guard.Scale.RATIO || given.worse() != Guard.Worse.UP)
-            throw Fields.mistake(
+            throw Fields.error(
                     fields.node(), "http: with worse, scale or limit (expected: margin, and a limit only for errors)");
         return new GuardSpec.Http(
                 new Guard(
@@ -364,8 +364,7 @@ public final class PolicyReader {
         } else if (fields.has("counts")) {
             List<Node> counts = fields.list("counts");
             if (counts.isEmpty() || counts.size() > 2)
-                throw Fields.mistake(
-                        fields.node(), "counts: " + counts.size() + " (expected: events, and of how many)");
+                throw Fields.error(fields.node(), "counts: " + counts.size() + " (expected: events, and of how many)");
             spec = new GuardSpec.Events(
                     guard,
                     selector(counts.get(0)),
@@ -374,7 +373,7 @@ public final class PolicyReader {
         } else if (fields.flag("newErrorTemplate")) {
             spec = new GuardSpec.NewErrors(guard);
         } else {
-            throw Fields.mistake(fields.node(), "expected: one of expr, counts, newErrorTemplate, promql, alert, http");
+            throw Fields.error(fields.node(), "expected: one of expr, counts, newErrorTemplate, promql, alert, http");
         }
         fields.end();
         return spec;
@@ -412,7 +411,7 @@ public final class PolicyReader {
         if (stage != null) stage.end();
         String inconclusive = spec.text("onInconclusive", "hold");
         if (!inconclusive.equals("hold") && !inconclusive.equals("revert"))
-            throw Fields.mistake(
+            throw Fields.error(
                     spec.need("onInconclusive"), "onInconclusive: " + inconclusive + " (expected: hold or revert)");
         long bake = spec.duration("bake", 600_000);
         String guardsFrom = spec.text("guardsFrom", "");

@@ -158,15 +158,15 @@ enum Preset {
             String cron = entry.text("cron").strip().replaceAll("\\s+", " ");
             if (!Fields.checked(entry.need("cron"), () -> new CronSchedule(List.of(cron), zone))
                     .everStarts())
-                throw Fields.mistake(each, "cron: " + cron + " never occurs (expected: a date that exists)");
-            if (crons.contains(cron)) throw Fields.mistake(each, "cron: " + cron + " twice (expected: once)");
+                throw Fields.error(each, "cron: " + cron + " never occurs (expected: a date that exists)");
+            if (crons.contains(cron)) throw Fields.error(each, "cron: " + cron + " twice (expected: once)");
             crons.add(cron);
             values.add(map("size", Integer.toString(crons.size()), "set", entry.need("set")));
             numeric |= Setting.of(entry.text("set")).isNumber();
             entry.end();
         }
         if (crons.size() < 2)
-            throw Fields.mistake(
+            throw Fields.error(
                     spec.node(),
                     "schedule: " + crons.size() + " entries (expected: at least two, each with cron and set)");
         String active = "schedule(\"" + String.join("; ", crons) + "\", \"" + zone + "\")";
@@ -199,7 +199,7 @@ enum Preset {
     private static String name(Fields spec, String field) {
         String name = spec.text(field);
         if (name.chars().anyMatch(c -> c == '"' || c == '\\' || c < ' '))
-            throw Fields.mistake(
+            throw Fields.error(
                     spec.need(field), field + ": has a quote, a backslash or a line break (expected: a name)");
         return name;
     }
@@ -207,24 +207,24 @@ enum Preset {
     private static Map<String, Object> range(Fields spec) {
         List<Node> bounds = spec.list("envelope");
         if (bounds.size() != 2)
-            throw Fields.mistake(
+            throw Fields.error(
                     spec.node(),
                     "envelope: " + bounds.size()
                             + " values (expected: the lowest and the highest safe value, as in [4, 30])");
         if (Fields.number(bounds.get(0), "envelope") < 1)
-            throw Fields.mistake(bounds.get(0), "envelope: starts below 1 (expected: a size)");
+            throw Fields.error(bounds.get(0), "envelope: starts below 1 (expected: a size)");
         return map("min", bounds.get(0), "max", bounds.get(1), "relief", "up");
     }
 
     private static double positive(Fields spec, String field, double value) {
         if (value > 0) return value;
-        throw Fields.mistake(spec.need(field), field + ": " + spec.text(field) + " (expected: > 0)");
+        throw Fields.error(spec.need(field), field + ": " + spec.text(field) + " (expected: > 0)");
     }
 
     private static double share(Fields spec, String field, double otherwise) {
         double value = spec.number(field, otherwise);
         if (value > 0 && value < 1) return value;
-        throw Fields.mistake(spec.need(field), field + ": " + spec.text(field) + " (expected: a share such as 5%)");
+        throw Fields.error(spec.need(field), field + ": " + spec.text(field) + " (expected: a share such as 5%)");
     }
 
     private static String number(double value) {

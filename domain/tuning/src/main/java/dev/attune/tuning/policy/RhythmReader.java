@@ -25,7 +25,7 @@ final class RhythmReader {
     static TuningPolicy.Rhythm read(Fields spec, Method method, Steps steps) {
         List<Node> envelope = spec.list("envelope");
         if (!envelope.isEmpty() && envelope.size() != 2)
-            throw Fields.mistake(spec.node(), "envelope: " + envelope.size() + " values (expected: low, high)");
+            throw Fields.error(spec.node(), "envelope: " + envelope.size() + " values (expected: low, high)");
         double low = envelope.isEmpty() ? Double.NEGATIVE_INFINITY : Fields.number(envelope.get(0), "envelope");
         double high = envelope.isEmpty() ? Double.POSITIVE_INFINITY : Fields.number(envelope.get(1), "envelope");
         Fields given = spec.optionalMap("limits");

@@ -13,8 +13,8 @@ import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.verdict.BeforeAfter;
 import dev.attune.tuning.verdict.GuardEvidence;
 import dev.attune.tuning.verdict.GuardVerdict;
+import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
-import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
@@ -74,10 +74,10 @@ public record StageAnalysis(
      * @param stage what is known of the stage apart from metrics
      * @param earlier the evidence that earlier stages left for counting guards, by name
      */
-    public StageVerdict judge(
-            StageJudge judge, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
+    public StageVerdict evaluate(
+            StageEvaluator evaluator, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
         SentMetrics sent = store.metricNames(nowMillis);
-        HttpGuardJudge requests = new HttpGuardJudge(
+        HttpGuardEvaluator requests = new HttpGuardEvaluator(
                 query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change, disturbances);
         Optional<RepairDetector.Repair> repair = guards.stream().anyMatch(GuardSpec.Http.class::isInstance)
                 ? HttpMetrics.find(sent).flatMap(requests::findRepair)
@@ -87,27 +87,27 @@ public record StageAnalysis(
                 .toList();
         List<GuardSpec> measured = guards.stream()
                 .filter(each -> !excused.contains(each))
-                .filter(each -> GuardMetrics.judgeUnsent(each, sent).isEmpty())
+                .filter(each -> GuardMetrics.evaluateUnsent(each, sent).isEmpty())
                 .map(each -> HttpMetrics.resolve(each, sent))
                 .toList();
-        StageVerdict verdict = judgeMeasured(judge, measured, stage, earlier);
+        StageVerdict verdict = evaluateMeasured(evaluator, measured, stage, earlier);
         for (GuardSpec guard : excused)
             verdict = verdict.with(repair.orElseThrow().pass(guard.guard()), false);
         for (GuardSpec guard : measured)
             if (guard instanceof GuardSpec.Http http)
                 verdict = verdict.with(
-                        requests.judge(http, HttpMetrics.find(sent).orElseThrow()),
+                        requests.evaluate(http, HttpMetrics.find(sent).orElseThrow()),
                         guard.guard().critical() && stage.changedBeside().isEmpty());
         for (GuardSpec guard : guards) {
-            Optional<GuardVerdict> unsent = GuardMetrics.judgeUnsent(guard, sent);
+            Optional<GuardVerdict> unsent = GuardMetrics.evaluateUnsent(guard, sent);
             if (unsent.isPresent())
                 verdict = verdict.with(unsent.get(), guard.guard().critical());
         }
         return verdict;
     }
 
-    private StageVerdict judgeMeasured(
-            StageJudge judge, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
+    private StageVerdict evaluateMeasured(
+            StageEvaluator evaluator, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
         boolean hasBaseline = !fleet.on(ComparisonSide.BASELINE).isEmpty();
         List<GuardEvidence> compared = new ArrayList<>();
         List<GuardSpec.Level> uncompared = new ArrayList<>();
@@ -130,13 +130,13 @@ public record StageAnalysis(
             if (guard.guard().critical() && hasStalled(guard, evidence.get()))
                 stalled = guard.guard().name();
         }
-        StageVerdict verdict = judge.judge(new StageEvidence(
+        StageVerdict verdict = evaluator.evaluate(new StageEvidence(
                 compared, stage.canaries(), stage.newErrors(), stage.elapsedMillis(), stage.changedBeside()));
         for (GuardSpec.Level level : uncompared) verdict = addResult(verdict, level, compareWithHistory(level));
-        ExternalGuardJudge external = new ExternalGuardJudge(
+        ExternalGuardEvaluator external = new ExternalGuardEvaluator(
                 query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change);
         for (GuardSpec guard : guards)
-            if (guard instanceof GuardSpec.External each) verdict = addResult(verdict, guard, external.judge(each));
+            if (guard instanceof GuardSpec.External each) verdict = addResult(verdict, guard, external.evaluate(each));
         // A deployment also takes instances out of service.
         if (!stalled.isEmpty() && stage.changedBeside().isEmpty())
             verdict = verdict.atLeast(Verdict.FAST_FAIL, stalled + ": the canaries stopped responding");
@@ -163,7 +163,7 @@ public record StageAnalysis(
                 .map(each -> begin + each * point)
                 .toArray();
         long[] before = StageReadings.endsBefore(change.beforeMillis(steps), point, disturbances);
-        return BeforeAfter.judge(level.guard(), evaluate(level, before), evaluate(level, after));
+        return BeforeAfter.evaluate(level.guard(), evaluate(level, before), evaluate(level, after));
     }
 
     private double[] evaluate(GuardSpec.Level level, long[] ends) {

@@ -121,7 +121,7 @@ public record StageReadings(
         int found = 0;
         for (int k = 0; k < REACH && found < POINTS_BEFORE; k++) {
             long end = newestMillis - k * pointMillis;
-            if (!disturbances.touch(end - pointMillis, end)) ends[POINTS_BEFORE - ++found] = end;
+            if (!disturbances.overlaps(end - pointMillis, end)) ends[POINTS_BEFORE - ++found] = end;
         }
         return Arrays.copyOfRange(ends, POINTS_BEFORE - found, POINTS_BEFORE);
     }
@@ -158,21 +158,22 @@ public record StageReadings(
         long start = change.afterMillis(store.steps());
         long observedMillis = store.steps().windowEndMillis(nowMillis) - start;
         int after = (int) Math.max(0, Math.min(POINTS_AFTER_MAX, Math.floorDiv(observedMillis, pointMillis)));
-        List<LevelsOf> all = new ArrayList<>();
+        List<InstanceLevels> all = new ArrayList<>();
         long[] ends = endsBefore(change.beforeMillis(store.steps()), pointMillis, disturbances);
         for (Map.Entry<String, ComparisonSide> each : fleet.cohorts().entrySet()) {
             if (each.getValue() == ComparisonSide.OTHER) continue;
             SignalQuery alone = query(nowMillis).onInstance(each.getKey());
             double[] known = new double[ends.length];
-            for (int k = 0; k < known.length; k++) known[k] = value(expression, alone.at(ask(ends[k])));
+            for (int k = 0; k < known.length; k++) known[k] = value(expression, alone.at(queryMillis(ends[k])));
             double[] before = withoutStart(known, pointMillis, store.steps());
             double[] since = new double[after];
-            for (int k = 0; k < after; k++) since[k] = value(expression, alone.at(ask(start + (k + 1) * pointMillis)));
+            for (int k = 0; k < after; k++)
+                since[k] = value(expression, alone.at(queryMillis(start + (k + 1) * pointMillis)));
             boolean isYoung = Points.known(before).length < POINTS_KNOWN_MIN;
-            all.add(new LevelsOf(each.getValue() == ComparisonSide.CANARY, isYoung, before, since));
+            all.add(new InstanceLevels(each.getValue() == ComparisonSide.CANARY, isYoung, before, since));
         }
-        List<LevelsOf> kept = settled(all);
-        List<LevelsOf> measured = kept.stream()
+        List<InstanceLevels> kept = withoutYoung(all);
+        List<InstanceLevels> measured = kept.stream()
                 .filter(each -> Points.known(each.since).length >= KNOWN_MIN * after)
                 .toList();
         double gap = ends.length == 0 ? 1 : (double) (start + pointMillis - ends[ends.length - 1]) / pointMillis;
@@ -180,17 +181,17 @@ public record StageReadings(
                 guard,
                 after > 0
                         && !kept.isEmpty()
-                        && covers(measured, true, count(kept, Of::isCanary))
+                        && covers(measured, true, count(kept, InstanceData::isCanary))
                         && covers(measured, false, count(kept, each -> !each.isCanary())),
                 gap,
-                series(kept, true, LevelsOf::before),
-                series(kept, false, LevelsOf::before),
-                series(kept, true, LevelsOf::since),
-                series(kept, false, LevelsOf::since));
+                series(kept, true, InstanceLevels::before),
+                series(kept, false, InstanceLevels::before),
+                series(kept, true, InstanceLevels::since),
+                series(kept, false, InstanceLevels::since));
     }
 
     /** The measurements of one compared instance. */
-    private interface Of {
+    private interface InstanceData {
         boolean isCanary();
 
         /**
@@ -199,21 +200,23 @@ public record StageReadings(
         boolean isYoung();
     }
 
-    private record LevelsOf(boolean isCanary, boolean isYoung, double[] before, double[] since) implements Of {}
+    private record InstanceLevels(boolean isCanary, boolean isYoung, double[] before, double[] since)
+            implements InstanceData {}
 
-    private record EventsOf(boolean isCanary, boolean isYoung, double events, double exposure) implements Of {}
+    private record InstanceEvents(boolean isCanary, boolean isYoung, double events, double exposure)
+            implements InstanceData {}
 
     /** Returns whether half of a side has data. With autoscaling, the others have left or have only just started. */
-    private static boolean covers(List<? extends Of> measured, boolean canary, long all) {
+    private static boolean covers(List<? extends InstanceData> measured, boolean canary, long all) {
         return 2 * count(measured, each -> each.isCanary() == canary) >= all;
     }
 
-    private static long count(List<? extends Of> instances, Predicate<Of> which) {
+    private static long count(List<? extends InstanceData> instances, Predicate<InstanceData> which) {
         return instances.stream().filter(which).count();
     }
 
     /** Removes the young instances from each side that also has older ones. */
-    private static <T extends Of> List<T> settled(List<T> all) {
+    private static <T extends InstanceData> List<T> withoutYoung(List<T> all) {
         boolean canaries = all.stream().anyMatch(each -> each.isCanary() && !each.isYoung());
         boolean baseline = all.stream().anyMatch(each -> !each.isCanary() && !each.isYoung());
         return all.stream()
@@ -221,7 +224,8 @@ public record StageReadings(
                 .toList();
     }
 
-    private static List<double[]> series(List<LevelsOf> all, boolean canary, Function<LevelsOf, double[]> which) {
+    private static List<double[]> series(
+            List<InstanceLevels> all, boolean canary, Function<InstanceLevels, double[]> which) {
         return all.stream().filter(each -> each.isCanary() == canary).map(which).toList();
     }
 
@@ -234,7 +238,7 @@ public record StageReadings(
         long length = store.steps().windowEndMillis(nowMillis) - change.afterMillis(store.steps());
         if (length < store.steps().millis())
             return new GuardEvidence.Counts(spec.guard(), false, new Count(0, 0), new Count(0, 0), 1, earlier);
-        List<EventsOf> seen = new ArrayList<>();
+        List<InstanceEvents> seen = new ArrayList<>();
         for (Map.Entry<String, ComparisonSide> each : fleet.cohorts().entrySet()) {
             if (each.getValue() == ComparisonSide.OTHER) continue;
 
@@ -245,13 +249,13 @@ public record StageReadings(
             Reading part = alone.increase(spec.events(), length);
             if (whole.isMissing() || (exposure == null && part.isMissing())) continue;
             boolean isYoung = exposure != null
-                    && alone.at(ask(change.beforeMillis(store.steps())))
+                    && alone.at(queryMillis(change.beforeMillis(store.steps())))
                             .increase(exposure, store.steps().times(YOUNG_STEPS))
                             .isMissing();
             double events = alone.countObserved(spec.events(), length);
-            seen.add(new EventsOf(each.getValue() == ComparisonSide.CANARY, isYoung, events, whole.value()));
+            seen.add(new InstanceEvents(each.getValue() == ComparisonSide.CANARY, isYoung, events, whole.value()));
         }
-        List<EventsOf> kept = settled(seen);
+        List<InstanceEvents> kept = withoutYoung(seen);
         return new GuardEvidence.Counts(
                 spec.guard(),
                 !seen.isEmpty()
@@ -272,7 +276,7 @@ public record StageReadings(
         double exposure = 0;
         for (String instance : fleet.on(ComparisonSide.CANARY)) {
             for (long end : ends) {
-                SignalQuery then = query(ask(end)).onInstance(instance);
+                SignalQuery then = query(queryMillis(end)).onInstance(instance);
                 Reading whole = then.increase(total == null ? spec.events() : total, windowMillis);
                 if (whole.isMissing()) continue;
                 events += then.countObserved(spec.events(), windowMillis);
@@ -282,10 +286,10 @@ public record StageReadings(
         return new Count(events, exposure);
     }
 
-    private static Count count(List<EventsOf> all, boolean canary) {
+    private static Count count(List<InstanceEvents> all, boolean canary) {
         double events = 0;
         double exposure = 0;
-        for (EventsOf each : all) {
+        for (InstanceEvents each : all) {
             if (each.isCanary() != canary) continue;
             events += each.events();
             exposure += each.exposure();
@@ -298,7 +302,7 @@ public record StageReadings(
         long windowMillis = store.steps().times(DISPERSION_STEPS);
         List<Double> minutes = new ArrayList<>();
         for (long end : endsBefore(change.beforeMillis(store.steps()), windowMillis, disturbances)) {
-            Reading count = query(ask(end)).increase(events, windowMillis);
+            Reading count = query(queryMillis(end)).increase(events, windowMillis);
             if (!count.isMissing()) minutes.add(count.value());
         }
         return SequentialCounts.dispersion(
@@ -306,7 +310,7 @@ public record StageReadings(
     }
 
     /** Returns the query time for windows that end at {@code endMillis}. Windows lag one step behind the query. */
-    private long ask(long endMillis) {
+    private long queryMillis(long endMillis) {
         return store.steps().evaluationMillis(endMillis);
     }
 

@@ -64,14 +64,14 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
      * one window since the last trial. Otherwise consecutive trials would be compared with the same few points, and
      * share their error.
      */
-    public Measured resting(ConnectedInstances fleet, long nowMillis) {
+    public Measured measureIncumbent(ConnectedInstances fleet, long nowMillis) {
         long newest = store.steps().windowEndMillis(nowMillis);
         List<String> all = List.copyOf(fleet.cohorts().keySet());
         double reward = mean(all, policy.byClimb().maximize(), newest, nowMillis);
         double load = load(all, newest, 1, nowMillis);
         int windows = policy.byClimb().windows();
         int known = 0;
-        List<Long> quiet = quiet(newest);
+        List<Long> quiet = findUndisturbedEnds(newest);
         for (int k = 0; k < quiet.size() && known < windows; k++) if (all(all, quiet.get(k), nowMillis)) known++;
         String missing = "";
         if (all.size() < INSTANCES_MIN) missing = all.size() + " instances (expected: >= " + INSTANCES_MIN + ")";
@@ -97,7 +97,7 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
         for (int k = 1; k <= windows && start + k * point <= seen; k++) after.add(start + k * point);
         String some = after.size() + " of " + windows + " windows have been measured";
         if (after.isEmpty()) return Measured.nothing(some);
-        List<Long> before = quiet(store.steps().roundDown(begunMillis));
+        List<Long> before = findUndisturbedEnds(store.steps().roundDown(begunMillis));
         before = before.subList(0, Math.min(BEFORE_MAX, before.size()));
         List<String> candidates = on(fleet, ComparisonSide.CANARY);
         List<String> others = on(fleet, ComparisonSide.BASELINE);
@@ -155,7 +155,7 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
         if (after.get(after.size() - 1) > store.steps().windowEndMillis(nowMillis)) return Optional.empty();
         long begun =
                 trials.isEmpty() ? adoptedMillis : trials.get(trials.size() - 1).fromMillis();
-        List<Long> before = quiet(store.steps().roundDown(begun));
+        List<Long> before = findUndisturbedEnds(store.steps().roundDown(begun));
         return Optional.of(shift(
                 List.copyOf(fleet.cohorts().keySet()),
                 before.subList(0, Math.min(BEFORE_MAX, before.size())),
@@ -173,7 +173,7 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
 
     private static double error(double[] before, double[] after) {
         double spread = Moments.MAD_TO_SIGMA * Moments.medianAbsoluteDeviation(before);
-        double[] usual = Points.bounded(before, before, 0);
+        double[] usual = Points.clampOutliers(before, before, 0);
         double blocks = after.length * Moments.variance(Moments.blockMeans(usual, after.length));
         double v = Math.max(Math.max(spread * spread, Moments.variance(after)), blocks);
         // With few points the spread is uncertain, so this applies the variance of Student's t-distribution.
@@ -182,7 +182,7 @@ public record TrialReadings(SignalStore store, TuningPolicy policy, Facts facts,
     }
 
     /** Returns the ends of the windows up to {@code endMillis} that no trial affected, newest first. */
-    private List<Long> quiet(long endMillis) {
+    private List<Long> findUndisturbedEnds(long endMillis) {
         long point = policy.pointMillis();
         // If the list of trials is full, there may have been others before its oldest entry.
         long since = trials.size() < ClimbMemory.TRIALS_MAX

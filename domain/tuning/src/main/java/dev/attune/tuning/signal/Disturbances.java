@@ -25,7 +25,7 @@ public record Disturbances(List<Span> spans) {
     }
 
     /** Returns whether a disturbed period overlaps the given one. */
-    public boolean touch(long fromMillis, long toMillis) {
+    public boolean overlaps(long fromMillis, long toMillis) {
         for (Span each : spans) if (each.fromMillis() < toMillis && each.toMillis() > fromMillis) return true;
         return false;
     }

@@ -66,7 +66,7 @@ final class GaugeSeries extends Series {
     /** Returns the mean of the step. Without a sample in it, returns the previous value until that is stale. */
     @Override
     double value(long step) {
-        long from = held(step);
+        long from = findValidStep(step);
         if (from == Long.MIN_VALUE) return Double.NaN;
         Detail d = detail;
         if (from != step || d == null || Float.isNaN(d.count.get(step))) return last.get(from);
@@ -74,7 +74,7 @@ final class GaugeSeries extends Series {
     }
 
     double lastValue(long step) {
-        long from = held(step);
+        long from = findValidStep(step);
         return from == Long.MIN_VALUE ? Double.NaN : last.get(from);
     }
 
@@ -91,7 +91,7 @@ final class GaugeSeries extends Series {
     }
 
     /** Returns the step whose value applies in {@code step}; {@link Long#MIN_VALUE} if there is none. */
-    private long held(long step) {
+    private long findValidStep(long step) {
         if (endedBy(step)) return Long.MIN_VALUE;
         long oldest = step - validSteps();
         for (long at = step; at >= oldest; at--) if (observed(at)) return at;

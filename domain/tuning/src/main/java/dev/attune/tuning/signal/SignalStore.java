@@ -32,7 +32,7 @@ public final class SignalStore {
     private static final String SUM_SUFFIX = "_sum";
     private static final long DISCOVERY_MILLIS = 3_600_000;
     /** A series without samples for this long may be replaced when the store is full. */
-    private static final long FORGET_MILLIS = 14L * 24 * 3_600_000;
+    private static final long IDLE_MILLIS_MAX = 14L * 24 * 3_600_000;
 
     private final String application;
     private final SignalLimits limits;
@@ -239,7 +239,7 @@ public final class SignalStore {
         if (sample.endsSeries()) return SampleOutcome.DUPLICATE;
         SeriesId id = sample.series();
         boolean isNeeded = matches(needed, id);
-        if (keptCount >= limits.seriesMax() && !(isNeeded && displaceOne()) && !forgetOne(nowMillis))
+        if (keptCount >= limits.seriesMax() && !(isNeeded && displaceOne()) && !evictIdleSeries(nowMillis))
             return SampleOutcome.SERIES_BUDGET;
         Series series = create(sample);
         series.needed = isNeeded;
@@ -293,12 +293,13 @@ public final class SignalStore {
         bytes -= series.id.bytes() + series.bytes();
     }
 
-    private boolean forgetOne(long nowMillis) {
+    private boolean evictIdleSeries(long nowMillis) {
         if (keptScanMillis == nowMillis) return false;
         for (NavigableMap<SeriesId, Series> byId : kept.values()) {
             for (Iterator<Series> each = byId.values().iterator(); each.hasNext(); ) {
                 Series series = each.next();
-                if (series.lastAtMillis() > nowMillis - FORGET_MILLIS && !series.endedBy(steps.at(nowMillis))) continue;
+                if (series.lastAtMillis() > nowMillis - IDLE_MILLIS_MAX && !series.endedBy(steps.at(nowMillis)))
+                    continue;
                 each.remove();
                 keptCount--;
                 return true;

@@ -30,13 +30,13 @@ public record Ar1(double mean, double phi, double sigma) {
     }
 
     /** Returns the standardized residuals of {@code points}, given the point that precedes them. */
-    public double[] surprises(double before, double[] points) {
-        double[] surprises = new double[points.length];
+    public double[] residuals(double before, double[] points) {
+        double[] residuals = new double[points.length];
         double previous = before;
         for (int t = 0; t < points.length; t++) {
-            surprises[t] = ((points[t] - mean) - phi * (previous - mean)) / sigma;
+            residuals[t] = ((points[t] - mean) - phi * (previous - mean)) / sigma;
             previous = points[t];
         }
-        return surprises;
+        return residuals;
     }
 }

@@ -60,7 +60,7 @@ public final class Points {
      * @param points the points to clamp
      * @param nearest the distance up to which a point is never clamped
      */
-    public static double[] bounded(double[] before, double[] points, double nearest) {
+    public static double[] clampOutliers(double[] before, double[] points, double nearest) {
         double[] usual = known(before);
         double[] now = known(points);
         if (usual.length == 0 || now.length == 0) return points.clone();

@@ -53,9 +53,9 @@ public final class SuddenShift {
             double kept = StrictMath.pow(drift.phi(), distance);
             double weight = (1 - squared) / (1 - kept * kept);
             double step = first ? 1 : 1 - kept;
-            double surprise = each - mean - kept * last;
+            double residual = each - mean - kept * last;
             information += weight * step * step;
-            explained += weight * step * surprise;
+            explained += weight * step * residual;
             ofMean += weight * step * (1 - kept);
             last = each - mean;
             distance = 1;

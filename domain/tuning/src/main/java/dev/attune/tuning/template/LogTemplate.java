@@ -31,7 +31,7 @@ public record LogTemplate(String id, List<String> tokens, long firstMillis, long
         return tokens.isEmpty() ? 1 : (double) same / tokens.size();
     }
 
-    int anys() {
+    int countWildcards() {
         return Collections.frequency(tokens, ANY);
     }
 

@@ -70,7 +70,7 @@ public final class LogTemplates {
     /** Adds a line to its template, and returns the template. */
     public LogTemplate add(String line, long nowMillis) {
         String trace = StackTrace.fingerprint(line);
-        List<String> tokens = trace.isEmpty() ? Masking.tokens(line) : List.of(trace.split(" ", -1));
+        List<String> tokens = trace.isEmpty() ? LogMasker.tokens(line) : List.of(trace.split(" ", -1));
         Branch branch = branch(tokens);
         Leaf leaf = trace.isEmpty() ? mostSimilar(branch, tokens) : same(branch, tokens);
         if (leaf == null) return create(branch, tokens, nowMillis);
@@ -90,7 +90,7 @@ public final class LogTemplates {
 
     /** Returns the ids of the templates that contain a text, in any letter case. The text is masked like a line. */
     public Set<String> findContaining(String text) {
-        String wanted = String.join(" ", Masking.tokens(text)).toLowerCase(Locale.ROOT);
+        String wanted = String.join(" ", LogMasker.tokens(text)).toLowerCase(Locale.ROOT);
         return all().stream()
                 .filter(each -> each.text().toLowerCase(Locale.ROOT).contains(wanted))
                 .map(LogTemplate::id)
@@ -107,7 +107,7 @@ public final class LogTemplates {
         // The root and the length are two levels.
         for (int i = 0; i < Math.min(DEPTH - 2, tokens.size()); i++) {
             String word = tokens.get(i);
-            boolean general = Masking.isMask(word) || word.chars().anyMatch(Character::isDigit);
+            boolean general = LogMasker.isMask(word) || word.chars().anyMatch(Character::isDigit);
             String key = general ? LogTemplate.ANY : word;
             Branch next = at.children.get(key);
             if (next == null) {
@@ -126,7 +126,8 @@ public final class LogTemplates {
         for (Leaf leaf : branch.leaves) {
             double each = leaf.template.similarity(tokens);
             boolean better = each > similarity
-                    || each == similarity && (best == null || leaf.template.anys() > best.template.anys());
+                    || each == similarity
+                            && (best == null || leaf.template.countWildcards() > best.template.countWildcards());
             if (!better) continue;
             best = leaf;
             similarity = each;

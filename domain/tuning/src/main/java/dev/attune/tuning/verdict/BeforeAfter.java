@@ -21,7 +21,7 @@ public final class BeforeAfter {
      * @param before the one-minute means of about an hour, oldest first
      * @param after the means since the change
      */
-    public static GuardVerdict judge(Guard guard, double[] before, double[] after) {
+    public static GuardVerdict evaluate(Guard guard, double[] before, double[] after) {
         double[] known = Points.known(before);
         double[] since = Points.known(after);
         // An absolute limit needs no history.
@@ -42,10 +42,10 @@ public final class BeforeAfter {
         double change = guard.scale() == Guard.Scale.RATIO
                 ? sum / since.length / usual.mean() - 1
                 : sum / since.length - usual.mean();
-        double[] surprises = usual.surprises(known[known.length - 1], since);
-        for (int t = 0; t < surprises.length; t++) surprises[t] *= guard.worse().sign();
+        double[] residuals = usual.residuals(known[known.length - 1], since);
+        for (int t = 0; t < residuals.length; t++) residuals[t] *= guard.worse().sign();
         boolean beyond = change * guard.worse().sign() > guard.margin();
-        if (beyond && Cusum.STANDARD.firstAlarm(surprises) >= 0)
+        if (beyond && Cusum.STANDARD.firstAlarm(residuals) >= 0)
             return GuardVerdict.of(
                     guard, Verdict.REGRESSION, change, since.length, "worse than before (there is no control group)");
         String finding = beyond ? "not proven worse" : "within the margin";

@@ -17,8 +17,8 @@ class ClaimTest {
         Claim low = claim("a", 1, false, 10);
         Claim high = claim("b", 2, false, 20);
 
-        assertThat(low.against(List.of(high), Relief.DOWN)).isEqualTo("b");
-        assertThat(high.against(List.of(low), Relief.DOWN)).isEmpty();
+        assertThat(low.findConflict(List.of(high), Relief.DOWN)).isEqualTo("b");
+        assertThat(high.findConflict(List.of(low), Relief.DOWN)).isEmpty();
     }
 
     @Test
@@ -26,8 +26,8 @@ class ClaimTest {
         Claim first = claim("a", 1, false, 10);
         Claim second = claim("b", 1, false, 20);
 
-        assertThat(first.against(List.of(second, first), Relief.DOWN)).isEmpty();
-        assertThat(second.against(List.of(first, second), Relief.DOWN)).isEqualTo("a");
+        assertThat(first.findConflict(List.of(second, first), Relief.DOWN)).isEmpty();
+        assertThat(second.findConflict(List.of(first, second), Relief.DOWN)).isEqualTo("a");
     }
 
     @Test
@@ -35,10 +35,10 @@ class ClaimTest {
         Claim heap = claim("heap", 0, true, 128);
         Claim latency = claim("latency", 9, true, 256);
 
-        assertThat(latency.against(List.of(heap), Relief.DOWN)).isEqualTo("heap, which wants 128");
-        assertThat(heap.against(List.of(latency), Relief.DOWN)).isEmpty();
-        assertThat(heap.against(List.of(latency), Relief.UP)).isEqualTo("latency, which wants 256");
-        assertThat(claim("x", 0, true, 128).against(List.of(heap), Relief.DOWN))
+        assertThat(latency.findConflict(List.of(heap), Relief.DOWN)).isEqualTo("heap, which wants 128");
+        assertThat(heap.findConflict(List.of(latency), Relief.DOWN)).isEmpty();
+        assertThat(heap.findConflict(List.of(latency), Relief.UP)).isEqualTo("latency, which wants 256");
+        assertThat(claim("x", 0, true, 128).findConflict(List.of(heap), Relief.DOWN))
                 .as("the same wish")
                 .isEmpty();
     }
@@ -48,15 +48,15 @@ class ClaimTest {
         Claim shares = claim("a", 9, true, 10);
         Claim alone = claim("b", 0, false, 20);
 
-        assertThat(shares.against(List.of(alone), Relief.DOWN)).isEqualTo("b");
-        assertThat(alone.against(List.of(shares), Relief.DOWN)).isEmpty();
+        assertThat(shares.findConflict(List.of(alone), Relief.DOWN)).isEqualTo("b");
+        assertThat(alone.findConflict(List.of(shares), Relief.DOWN)).isEmpty();
     }
 
     @Test
     void policiesThatOnlyShow_standInNobodysWay() {
         Claim shows = new Claim("a", false, 9, false, Setting.of(10));
 
-        assertThat(claim("b", 0, false, 20).against(List.of(shows), Relief.DOWN))
+        assertThat(claim("b", 0, false, 20).findConflict(List.of(shows), Relief.DOWN))
                 .isEmpty();
     }
 }

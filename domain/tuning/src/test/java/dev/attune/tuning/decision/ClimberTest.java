@@ -116,7 +116,7 @@ class ClimberTest {
 
         assertThat(hurt.step()).isEqualTo(Step.HURT);
         assertThat(hurt.after().guards().quarantines()).hasSize(1);
-        assertThat(hurt.after().tries()).isFalse();
+        assertThat(hurt.after().hasRunningTrial()).isFalse();
     }
 
     @Test
@@ -135,7 +135,7 @@ class ClimberTest {
     @Test
     void aKillSwitch_endsATrialUnjudgedAndBeginsNone() {
         ClimbTick t = tick(NOW + 10_000, Mode.AUTO, 0.2, "", "");
-        ClimbTick killed = t.knowing(t.facts().held("cluster, by ana", "", ""));
+        ClimbTick killed = t.withFacts(t.facts().withOverrides("cluster, by ana", "", ""));
         ClimbMemory trying = trying();
 
         ClimbDecision ended = CLIMBER.decide(killed, trying);
@@ -151,9 +151,9 @@ class ClimberTest {
         ClimbTick t = tick(NOW + 10_000, Mode.AUTO, 0.2, "", "");
         GuardFacts none = GuardFacts.none(NOW);
         List<ClimbTick> reasons = List.of(
-                t.knowing(none.held("", "by ana", "")),
-                t.knowing(none.held("", "", "sale")),
-                t.knowing(none.amid("rollout 9 moves another file", "", 0, 0)),
+                t.withFacts(none.withOverrides("", "by ana", "")),
+                t.withFacts(none.withOverrides("", "", "sale")),
+                t.withFacts(none.withConcurrentChanges("rollout 9 moves another file", "", 0, 0)),
                 with(t, none, new ClimbTick.Trial(NOW, 1, 5, "another node leads"), 1),
                 tick(NOW + 10_000, Mode.OFF, 0.2, "", ""),
                 tick(NOW + 10_000, Mode.RECOMMEND, 0.2, "", ""));
@@ -161,7 +161,7 @@ class ClimberTest {
         for (ClimbTick each : reasons) {
             ClimbDecision ended = CLIMBER.decide(each, trying());
             assertThat(ended.step()).as("%s", each).isEqualTo(Step.WITHDRAWN);
-            assertThat(ended.after().tries()).isFalse();
+            assertThat(ended.after().hasRunningTrial()).isFalse();
             assertThat(ended.candidate()).isEqualTo(Setting.of(55));
         }
         assertThat(CLIMBER.decide(tick(NOW + 10_000, Mode.APPROVE, 0.05, "", ""), trying())
@@ -189,8 +189,9 @@ class ClimberTest {
         assertThat(refusal(with(t, none, t.trial(), 0.5), fresh)).isEqualTo(RefusalReason.UNACKNOWLEDGED);
         assertThat(refusal(with(t, none, new ClimbTick.Trial(NOW, 1, 1, ""), 1), fresh))
                 .isEqualTo(RefusalReason.NO_DATA);
-        assertThat(refusal(t.knowing(none.amid("", "", 1, 1)), fresh)).isEqualTo(RefusalReason.BLAST);
-        assertThat(refusal(t.knowing(none.budgets(Budget.full(0, NOW), none.cluster())), fresh))
+        assertThat(refusal(t.withFacts(none.withConcurrentChanges("", "", 1, 1)), fresh))
+                .isEqualTo(RefusalReason.BLAST);
+        assertThat(refusal(t.withFacts(none.budgets(Budget.full(0, NOW), none.cluster())), fresh))
                 .isEqualTo(RefusalReason.BUDGET);
         assertThat(refusal(t, ClimbMemory.start(CLIMB, new double[] {40}, 0, NOW)))
                 .isEqualTo(RefusalReason.BUDGET);

@@ -73,14 +73,14 @@ class DeciderTest {
     void doingNothing_isExplainedToo() {
         assertThat(Explanation.sentence(GOAL.decide(tick(Mode.AUTO, 0.75), fresh)))
                 .contains("leaves http.queue.maxSize at 256, as close enough to the goal: measured 0.75");
-        Tick pinned = with(tick(Mode.AUTO, 0.83), GuardFacts.none(NOW).held("", "by ana until noon", ""));
+        Tick pinned = with(tick(Mode.AUTO, 0.83), GuardFacts.none(NOW).withOverrides("", "by ana until noon", ""));
         assertThat(Explanation.sentence(GOAL.decide(pinned, fresh)))
                 .endsWith("leaves http.queue.maxSize at 256, because the key is pinned (by ana until noon) [PINNED].");
     }
 
     @Test
     void theKillSwitch_stopsEverything() {
-        Tick killed = with(tick(Mode.AUTO, 2), GuardFacts.none(NOW).held("cluster, by ana", "", ""));
+        Tick killed = with(tick(Mode.AUTO, 2), GuardFacts.none(NOW).withOverrides("cluster, by ana", "", ""));
 
         assertThat(GOAL.decide(killed, fresh).guards().refusal()).isEqualTo(RefusalReason.KILLED);
     }
@@ -106,7 +106,8 @@ class DeciderTest {
     @Test
     void aThresholdThatWasRefused_triesAgain() {
         Tick t = level(true);
-        Decision refused = LEVEL.decide(with(t, GuardFacts.none(NOW).amid("rollout 1", "", 0, 0)), fresh);
+        Decision refused =
+                LEVEL.decide(with(t, GuardFacts.none(NOW).withConcurrentChanges("rollout 1", "", 0, 0)), fresh);
         Decision again = LEVEL.decide(t, refused.after());
 
         assertThat(refused.guards().refusal()).isEqualTo(RefusalReason.BUSY);
@@ -115,7 +116,7 @@ class DeciderTest {
 
     @Test
     void aThresholdsRelief_doesNotWaitForOtherAutomaticChanges() {
-        GuardFacts crowded = GuardFacts.none(NOW).amid("", "", 1, GuardFacts.ENVIRONMENT_FULL);
+        GuardFacts crowded = GuardFacts.none(NOW).withConcurrentChanges("", "", 1, GuardFacts.ENVIRONMENT_FULL);
 
         assertThat(LEVEL.decide(with(level(true), crowded), fresh).outcome()).isEqualTo(Outcome.APPLY);
     }
@@ -196,7 +197,7 @@ class DeciderTest {
     @Test
     void whatAPersonAgreedTo_isRememberedAsIfTheModeWereAuto() {
         Decision goal = GOAL.decide(tick(Mode.APPROVE, 0.83), fresh);
-        Memory agreed = GOAL.agreed(RecordedDecision.read(goal.toBytes()), goal.after(), NOW + 60_000);
+        Memory agreed = GOAL.afterApproval(RecordedDecision.read(goal.toBytes()), goal.after(), NOW + 60_000);
         assertThat(agreed.guards().changedMillis()).isEqualTo(NOW + 60_000);
 
         Tick t = level(true);
@@ -204,7 +205,7 @@ class DeciderTest {
                 t.nowMillis(), t.elapsedMillis(), Mode.APPROVE, t.current(), t.lastGood(), 1, t.signals(), t.facts());
         Decision level = LEVEL.decide(asks, fresh);
         assertThat(level.after().threshold().phase()).isEqualTo(ThresholdController.Phase.OK);
-        assertThat(LEVEL.agreed(RecordedDecision.read(level.toBytes()), level.after(), NOW)
+        assertThat(LEVEL.afterApproval(RecordedDecision.read(level.toBytes()), level.after(), NOW)
                         .threshold()
                         .phase())
                 .isEqualTo(ThresholdController.Phase.FIRING);

@@ -25,14 +25,19 @@ class GuardChainTest {
 
     @Test
     void standingGuards_refuseInOrder() {
-        assertThat(standing(FACTS.held("cluster, by ana", "by ben", "sale"), "no data"))
+        assertThat(checkStanding(FACTS.withOverrides("cluster, by ana", "by ben", "sale"), "no data"))
                 .isEqualTo(RefusalReason.KILLED);
-        assertThat(standing(FACTS.held("", "by ben", "sale"), "no data")).isEqualTo(RefusalReason.PINNED);
-        assertThat(standing(FACTS.held("", "", "sale"), "no data")).isEqualTo(RefusalReason.FROZEN);
-        assertThat(standing(FACTS.amid("rollout 7", "other", 0, 0), "no data")).isEqualTo(RefusalReason.NO_DATA);
-        assertThat(standing(FACTS.amid("rollout 7", "other", 0, 0), "")).isEqualTo(RefusalReason.BUSY);
-        assertThat(standing(FACTS.amid("", "other", 0, 0), "")).isEqualTo(RefusalReason.CONFLICT);
-        assertThat(standing(FACTS, "")).isNull();
+        assertThat(checkStanding(FACTS.withOverrides("", "by ben", "sale"), "no data"))
+                .isEqualTo(RefusalReason.PINNED);
+        assertThat(checkStanding(FACTS.withOverrides("", "", "sale"), "no data"))
+                .isEqualTo(RefusalReason.FROZEN);
+        assertThat(checkStanding(FACTS.withConcurrentChanges("rollout 7", "other", 0, 0), "no data"))
+                .isEqualTo(RefusalReason.NO_DATA);
+        assertThat(checkStanding(FACTS.withConcurrentChanges("rollout 7", "other", 0, 0), ""))
+                .isEqualTo(RefusalReason.BUSY);
+        assertThat(checkStanding(FACTS.withConcurrentChanges("", "other", 0, 0), ""))
+                .isEqualTo(RefusalReason.CONFLICT);
+        assertThat(checkStanding(FACTS, "")).isNull();
     }
 
     @Test
@@ -133,8 +138,8 @@ class GuardChainTest {
 
     @Test
     void onlyOneChangeIsInFlight() {
-        assertThat(withFacts(FACTS.amid("", "", 1, 0))).isEqualTo(RefusalReason.BLAST);
-        assertThat(withFacts(FACTS.amid("", "", 0, 3))).isEqualTo(RefusalReason.BLAST);
+        assertThat(withFacts(FACTS.withConcurrentChanges("", "", 1, 0))).isEqualTo(RefusalReason.BLAST);
+        assertThat(withFacts(FACTS.withConcurrentChanges("", "", 0, 3))).isEqualTo(RefusalReason.BLAST);
         assertThat(withFacts(FACTS.binding(GuardFacts.Binding.NO))).isEqualTo(RefusalReason.NOT_BINDING);
         assertThat(withFacts(FACTS.binding(GuardFacts.Binding.UNKNOWN))).isEqualTo(RefusalReason.NO_DATA);
         assertThat(withFacts(FACTS.binding(GuardFacts.Binding.YES))).isNull();
@@ -178,8 +183,8 @@ class GuardChainTest {
         assertThat(GuardState.read(new Decoder(out.toArray()))).isEqualTo(state);
     }
 
-    private @org.jspecify.annotations.Nullable RefusalReason standing(GuardFacts facts, String missing) {
-        return chain.standing(CURRENT, missing, facts, start).refusal();
+    private @org.jspecify.annotations.Nullable RefusalReason checkStanding(GuardFacts facts, String missing) {
+        return chain.checkStanding(CURRENT, missing, facts, start).refusal();
     }
 
     private @org.jspecify.annotations.Nullable RefusalReason withFacts(GuardFacts facts) {

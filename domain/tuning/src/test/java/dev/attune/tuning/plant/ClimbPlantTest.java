@@ -147,7 +147,7 @@ class ClimbPlantTest {
             double measured = reward(climb.incumbent(state), best) * (1 + sigma / 2 * noise.normal());
             double[] candidate = climb.candidate(state, now);
             if (candidate.length == 0) {
-                state = climb.rested(state, measured, now);
+                state = climb.resumeIfShifted(state, measured, now);
                 continue;
             }
             // Both groups are measured over four windows at the same time.

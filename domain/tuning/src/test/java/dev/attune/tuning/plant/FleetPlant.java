@@ -2,8 +2,8 @@ package dev.attune.tuning.plant;
 
 import dev.attune.tuning.verdict.Guard;
 import dev.attune.tuning.verdict.GuardEvidence;
+import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
-import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class FleetPlant {
     }
 
     /** The stage's verdict after so many points. */
-    StageVerdict verdict(StageJudge judge, int points) {
+    StageVerdict verdict(StageEvaluator judge, int points) {
         List<double[]> canaryBefore = new ArrayList<>();
         List<double[]> canaryAfter = new ArrayList<>();
         List<double[]> baselineBefore = new ArrayList<>();
@@ -83,7 +83,7 @@ final class FleetPlant {
         }
         GuardEvidence evidence =
                 new GuardEvidence.Levels(GUARD, true, gap, canaryBefore, baselineBefore, canaryAfter, baselineAfter);
-        return judge.judge(new StageEvidence(
+        return judge.evaluate(new StageEvidence(
                 List.of(evidence),
                 new StageEvidence.Canaries(canaries, canaries, 0, 0),
                 List.of(),
@@ -92,13 +92,13 @@ final class FleetPlant {
     }
 
     /** After how many points the change is rolled back; 0 when it is not within {@code points}. */
-    int pointsToRollBack(StageJudge judge, int points) {
+    int pointsToRollBack(StageEvaluator judge, int points) {
         for (int k = 1; k <= points; k++) if (verdict(judge, k).verdict().rollsBack()) return k;
         return 0;
     }
 
     /** How the stage ends when it is looked at after each point; inconclusive when it does not within {@code points}. */
-    Verdict end(StageJudge judge, int points) {
+    Verdict end(StageEvaluator judge, int points) {
         for (int k = 1; k <= points; k++) {
             Verdict verdict = verdict(judge, k).verdict();
             if (verdict != Verdict.INCONCLUSIVE) return verdict;

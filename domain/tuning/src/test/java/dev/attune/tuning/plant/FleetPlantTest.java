@@ -2,7 +2,7 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.tuning.verdict.StageJudge;
+import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.Verdict;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +24,7 @@ class FleetPlantTest {
         int rollouts = 2_000;
         int rolledBack = 0;
         for (int i = 0; i < rollouts; i++)
-            if (plant(ALL, 500_000 + i, i, 0, LOOKS).pointsToRollBack(StageJudge.DEFAULT, LOOKS) > 0) rolledBack++;
+            if (plant(ALL, 500_000 + i, i, 0, LOOKS).pointsToRollBack(StageEvaluator.DEFAULT, LOOKS) > 0) rolledBack++;
 
         assertThat(rolledBack).isLessThanOrEqualTo(rollouts / 100);
     }
@@ -56,7 +56,7 @@ class FleetPlantTest {
         assertThat(foundWithin(SMALL, 0.25, 20, 2)).isGreaterThanOrEqualTo(0.9);
         int rolledBack = 0;
         for (int i = 0; i < 700; i++)
-            if (plant(ALL, 1_300_000 + i, i, 0, LOOKS + 1).apart(2).pointsToRollBack(StageJudge.DEFAULT, LOOKS) > 0)
+            if (plant(ALL, 1_300_000 + i, i, 0, LOOKS + 1).apart(2).pointsToRollBack(StageEvaluator.DEFAULT, LOOKS) > 0)
                 rolledBack++;
         assertThat(rolledBack).isLessThanOrEqualTo(7);
     }
@@ -69,7 +69,7 @@ class FleetPlantTest {
         int rolledBack = 0;
         int passed = 0;
         for (int i = 0; i < rollouts; i++) {
-            switch (plant(SMALL, 900_000 + i, i, 0.25, LOOKS).end(StageJudge.DEFAULT, LOOKS)) {
+            switch (plant(SMALL, 900_000 + i, i, 0.25, LOOKS).end(StageEvaluator.DEFAULT, LOOKS)) {
                 case OK -> passed++;
                 case INCONCLUSIVE -> {}
                 default -> rolledBack++;
@@ -87,8 +87,9 @@ class FleetPlantTest {
         int rolledBack = 0;
         int found = 0;
         for (int i = 0; i < rollouts; i++) {
-            if (paused(ALL, 1_100_000 + i, i, 0, LOOKS).pointsToRollBack(StageJudge.DEFAULT, LOOKS) > 0) rolledBack++;
-            if (paused(LARGE, 1_200_000 + i, i, 0.25, 20).pointsToRollBack(StageJudge.DEFAULT, 20) > 0) found++;
+            if (paused(ALL, 1_100_000 + i, i, 0, LOOKS).pointsToRollBack(StageEvaluator.DEFAULT, LOOKS) > 0)
+                rolledBack++;
+            if (paused(LARGE, 1_200_000 + i, i, 0.25, 20).pointsToRollBack(StageEvaluator.DEFAULT, 20) > 0) found++;
         }
         assertThat(rolledBack).isLessThanOrEqualTo(rollouts / 100);
         assertThat(found).isGreaterThanOrEqualTo(rollouts * 96 / 100);
@@ -111,7 +112,7 @@ class FleetPlantTest {
         int rollouts = 400;
         int passed = 0;
         for (int i = 0; i < rollouts; i++)
-            if (plant(ALL, 800_000 + i, i, 0, points).end(StageJudge.DEFAULT, points) == Verdict.OK) passed++;
+            if (plant(ALL, 800_000 + i, i, 0, points).end(StageEvaluator.DEFAULT, points) == Verdict.OK) passed++;
         return (double) passed / rollouts;
     }
 
@@ -125,7 +126,7 @@ class FleetPlantTest {
         for (int i = 0; i < rollouts; i++) {
             FleetPlant plant =
                     plant(groups, 600_000 + i, i, effect, points + gap).apart(gap);
-            if (plant.pointsToRollBack(StageJudge.DEFAULT, points) > 0) found++;
+            if (plant.pointsToRollBack(StageEvaluator.DEFAULT, points) > 0) found++;
         }
         return (double) found / rollouts;
     }

@@ -77,13 +77,14 @@ class HiddenLimitPlantTest {
             double[] incumbent = climb.incumbent(state);
             double measured = reward(incumbent) * (1 + 0.025 * noise.normal());
             if (state.converged()) {
-                state = climb.rested(state, measured, now);
+                state = climb.resumeIfShifted(state, measured, now);
                 continue;
             }
             caution = caution.measured(climb.places(state, -1), load(incumbent, steepness) + 0.01 * noise.normal());
             SafetyBound known = caution;
             if (cautious)
-                state = climb.cautious(state, each -> known.allows(climb.places(each, each.turn())), measured, now);
+                state = climb.findAllowedTrial(
+                        state, each -> known.allows(climb.places(each, each.turn())), measured, now);
             double[] candidate = climb.candidate(state, now);
             if (candidate.length == 0) continue;
             double load = load(candidate, steepness);

@@ -98,10 +98,10 @@ class PlateauPlantTest {
             for (String each : INSTANCES)
                 sides.put(each, each.equals(candidate) ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
             TrialReadings readings = new TrialReadings(store, POLICY, Facts.NONE, memory.trials());
-            ClimbTick.Measured measured = memory.tries()
+            ClimbTick.Measured measured = memory.hasRunningTrial()
                     ? readings.trying(new ConnectedInstances(sides), since, since, now)
-                    : readings.resting(new ConnectedInstances(sides), now);
-            long applied = memory.tries() ? since : ClimbTick.NOT_YET;
+                    : readings.measureIncumbent(new ConnectedInstances(sides), now);
+            long applied = memory.hasRunningTrial() ? since : ClimbTick.NOT_YET;
             ClimbTick.Trial trial = new ClimbTick.Trial(applied, 1, 2, "");
             ClimbDecision decision = climber.decide(
                     new ClimbTick(now, POLICY.mode(), current, 1, GuardFacts.none(now), trial, measured), memory);

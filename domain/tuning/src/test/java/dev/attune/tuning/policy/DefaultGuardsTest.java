@@ -15,8 +15,8 @@ import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.statistic.Moments;
 import dev.attune.tuning.verdict.GuardVerdict;
+import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
-import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.List;
@@ -118,7 +118,7 @@ class DefaultGuardsTest {
             for (int step = -12; step < 12; step++) fleet.report(START + step * STEP, step < 0 ? Effect.NONE : effect);
             SignalQuery query = new SignalQuery(
                     fleet.store, new ConnectedInstances(fleet.sides), Quality.DEFAULT, START + 12 * STEP);
-            List<GuardVerdict> verdicts = new FastReadings(query, Facts.NONE, START).judge(GUARDS);
+            List<GuardVerdict> verdicts = new ImmediateChangeEvaluator(query, Facts.NONE, START).evaluate(GUARDS);
 
             if (effect == Effect.NONE) assertThat(verdicts).hasSize(3).allMatch(each -> each.verdict() == Verdict.OK);
             else
@@ -261,7 +261,7 @@ class DefaultGuardsTest {
                         List.of(), new StageEvidence.Canaries(canaries, canaries, 0, 0), List.of(), now - changed, "");
                 StageVerdict verdict = new StageAnalysis(
                                 store, fleet, new StageReadings.Change(changed, changed), Disturbances.NONE, now)
-                        .judge(new StageJudge(0.01, 60_000, 12), GUARDS, stage, Map.of());
+                        .evaluate(new StageEvaluator(0.01, 60_000, 12), GUARDS, stage, Map.of());
                 if (verdict.verdict() != Verdict.INCONCLUSIVE || now == START + STEPS_MAX * STEP)
                     return new Ending(verdict, (now - changed) / 1_000.0);
             }

@@ -13,8 +13,8 @@ import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SeriesId;
 import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalStore;
+import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
-import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.List;
@@ -50,15 +50,15 @@ class StageAnalysisTest {
         report(CHANGED, NOW, HEALTHY);
         String promQl = "{name: q, promql: 'max(lag)', limit: 2, critical: false}";
         String alert = "{name: a, alert: Down, critical: false}";
-        assertThat(judge(promQl + ", " + alert).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(promQl + ", " + alert).verdict()).isEqualTo(Verdict.OK);
         for (ExternalQuery each : store.external().listRegistered(NOW))
             store.external().record(each, NOW, new Reading(7, 1, 0, ""));
 
-        assertThat(judge(promQl).verdict()).isEqualTo(Verdict.FAST_FAIL);
-        assertThat(judge(P95.replace("}", ", limit: 0.01, critical: false}")).verdict())
+        assertThat(evaluate(promQl).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate(P95.replace("}", ", limit: 0.01, critical: false}")).verdict())
                 .isEqualTo(Verdict.FAST_FAIL);
-        assertThat(judge(alert).tiles().get(0).verdict()).isEqualTo(Verdict.FAST_FAIL);
-        assertThat(judge(alert).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(alert).tiles().get(0).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate(alert).verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
@@ -66,10 +66,10 @@ class StageAnalysisTest {
         sides.replaceAll((id, side) -> ComparisonSide.CANARY);
         report(CHANGED, NOW, FAILING);
 
-        assertThat(judge(LIMITED).verdict()).isEqualTo(Verdict.FAST_FAIL);
-        assertThat(judge(LIMITED.replace("5%", "60%")).verdict()).isEqualTo(Verdict.OK);
-        assertThat(judge(ERRORS).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge(ERRORS).reason()).contains("no baseline and no history");
+        assertThat(evaluate(LIMITED).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate(LIMITED.replace("5%", "60%")).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(ERRORS).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate(ERRORS).reason()).contains("no baseline and no history");
     }
 
     @Test
@@ -78,7 +78,7 @@ class StageAnalysisTest {
         report(CHANGED - HOUR, CHANGED, HEALTHY);
         report(CHANGED, NOW, FAILING);
 
-        assertThat(judge(ERRORS).verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(ERRORS).verdict()).isEqualTo(Verdict.REGRESSION);
     }
 
     @Test
@@ -86,8 +86,8 @@ class StageAnalysisTest {
         sides.replaceAll((id, side) -> ComparisonSide.CANARY);
         report(CHANGED - HOUR, NOW, HEALTHY);
 
-        assertThat(judge(ERRORS + "," + P95).verdict()).isEqualTo(Verdict.OK);
-        assertThat(judge(ERRORS + "," + P95).tiles()).hasSize(2);
+        assertThat(evaluate(ERRORS + "," + P95).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(ERRORS + "," + P95).tiles()).hasSize(2);
     }
 
     @Test
@@ -95,7 +95,7 @@ class StageAnalysisTest {
         report(CHANGED - HOUR, CHANGED + 120_000, new Load(100, 0, 0.1));
         report(CHANGED + 120_000, NOW, FAILING);
 
-        assertThat(judge(LIMITED).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate(LIMITED).verdict()).isEqualTo(Verdict.FAST_FAIL);
     }
 
     @Test
@@ -104,8 +104,8 @@ class StageAnalysisTest {
         report(CHANGED + 60_000, NOW, HANGING);
 
         for (String guard : List.of(ERRORS, P95)) {
-            assertThat(judge(guard).verdict()).as(guard).isEqualTo(Verdict.FAST_FAIL);
-            assertThat(judge(guard).reason()).contains("stopped responding");
+            assertThat(evaluate(guard).verdict()).as(guard).isEqualTo(Verdict.FAST_FAIL);
+            assertThat(evaluate(guard).reason()).contains("stopped responding");
         }
     }
 
@@ -113,34 +113,34 @@ class StageAnalysisTest {
     void aCanaryThatWasIdleBefore_neitherFailsNorPasses() {
         report(CHANGED - HOUR, NOW, HANGING);
 
-        assertThat(judge(ERRORS).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge(P95).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate(ERRORS).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate(P95).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     @Test
     void withoutHistory_aHangingCanaryFails_butNotOneThatNeverSentTheMetric() {
         report(CHANGED, NOW, HANGING);
-        assertThat(judge(ERRORS).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate(ERRORS).verdict()).isEqualTo(Verdict.FAST_FAIL);
 
         sides.remove("a");
         sides.put("worker", ComparisonSide.CANARY);
-        assertThat(judge(ERRORS).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate(ERRORS).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     @Test
     void afterAChangeOfLeader_aSlowRelease_fails() {
         report(CHANGED, NOW, new Load(100, 1, 0.3));
 
-        assertThat(judge(P95).verdict()).isEqualTo(Verdict.REGRESSION);
-        assertThat(judge(P95).reason()).contains("without data from before");
-        assertThat(judge(P95.replace("}", ", critical: false}")).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(P95).verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(P95).reason()).contains("without data from before");
+        assertThat(evaluate(P95.replace("}", ", critical: false}")).verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
     void afterAChangeOfLeader_aHarmlessRelease_passes() {
         report(CHANGED, NOW, HEALTHY);
 
-        assertThat(judge(P95 + "," + ERRORS).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(P95 + "," + ERRORS).verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
@@ -155,13 +155,13 @@ class StageAnalysisTest {
         assertThat(problem(P95.replace("request_", "db_"))).contains("no buckets");
         String notYetCreated = ERRORS.replace("failed", "timeouts");
         assertThat(problem(notYetCreated)).contains("no instance has sent timeouts_total", "absentIsZero");
-        assertThat(judge(notYetCreated).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge(notYetCreated.replace("}", ", absentIsZero: true}")).verdict())
+        assertThat(evaluate(notYetCreated).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate(notYetCreated.replace("}", ", absentIsZero: true}")).verdict())
                 .isEqualTo(Verdict.OK);
         assertThat(problem(ERRORS.replace("failed_total", "'requests_total{code=\"500\"}'")))
                 .contains("has the label code");
         assertThat(problem("default")).contains("no instance has sent http_server_requests_seconds");
-        assertThat(judge("default").verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate("default").verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     @Test
@@ -190,7 +190,7 @@ class StageAnalysisTest {
     @Test
     void chartOfPromQl_showsTheResultForEachGroup() {
         String guard = "{name: q, promql: 'up{pod=~\"$group\"}', margin: 20%}";
-        judge(guard);
+        evaluate(guard);
         assertThat(sample(guard)).containsExactly(Double.NaN, Double.NaN);
 
         for (ExternalQuery each : store.external().listRegistered(NOW))
@@ -227,11 +227,11 @@ class StageAnalysisTest {
                 .orElse("");
     }
 
-    private StageVerdict judge(String guards) {
+    private StageVerdict evaluate(String guards) {
         int canaries = new ConnectedInstances(sides).on(ComparisonSide.CANARY).size();
         StageEvidence stage = new StageEvidence(
                 List.of(), new StageEvidence.Canaries(canaries, canaries, 0, 0), List.of(), NOW - CHANGED, "");
-        return analyze().judge(StageJudge.DEFAULT, READER.guards("guards: [" + guards + "]"), stage, Map.of());
+        return analyze().evaluate(StageEvaluator.DEFAULT, READER.guards("guards: [" + guards + "]"), stage, Map.of());
     }
 
     /** Reports {@code canary} for the canaries and a healthy load for the others. The error counter exists only after an error. */

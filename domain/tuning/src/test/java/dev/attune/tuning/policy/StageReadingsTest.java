@@ -15,8 +15,8 @@ import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.statistic.Points;
 import dev.attune.tuning.verdict.GuardEvidence;
+import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
-import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
@@ -205,7 +205,7 @@ class StageReadingsTest {
         List<GuardEvidence> evidence = new ArrayList<>();
         for (GuardSpec guard : POLICY.guards())
             readings(store).read(guard, 0, now).ifPresent(evidence::add);
-        return StageJudge.DEFAULT.judge(
+        return StageEvaluator.DEFAULT.evaluate(
                 new StageEvidence(evidence, new StageEvidence.Canaries(3, 3, 0, 0), List.of(), points * 30_000L, ""));
     }
 

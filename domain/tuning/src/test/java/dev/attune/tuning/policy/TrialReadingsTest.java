@@ -153,13 +153,13 @@ class TrialReadingsTest {
     void afterATrial_aWindowIsWaitedFor() {
         Span trial = new Span(BEGUN - 5 * STEP, BEGUN);
 
-        assertThat(resting(1, trial).missing()).isEqualTo("no window since the last trial has been measured");
-        assertThat(resting(2, trial).missing()).isEmpty();
+        assertThat(measureIncumbent(1, trial).missing()).isEqualTo("no window since the last trial has been measured");
+        assertThat(measureIncumbent(2, trial).missing()).isEmpty();
     }
 
-    private Measured resting(int after, Span trial) {
+    private Measured measureIncumbent(int after, Span trial) {
         long now = BEGUN + (after + 1) * STEP + 5_000;
         return new TrialReadings(filled(steady, after), POLICY, Facts.NONE, List.of(trial))
-                .resting(ConnectedInstances.of(INSTANCES), now);
+                .measureIncumbent(ConnectedInstances.of(INSTANCES), now);
     }
 }

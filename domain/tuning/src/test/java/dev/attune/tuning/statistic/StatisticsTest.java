@@ -47,7 +47,7 @@ class StatisticsTest {
         Ar1 fit = Ar1.fit(points);
         assertThat(fit.phi()).as("seed %d", seed).isEqualTo(0.8, within(0.03));
         assertThat(fit.sigma()).as("seed %d", seed).isEqualTo(0.6, within(0.02));
-        assertThat(Moments.standardDeviation(fit.surprises(points[0], points))).isEqualTo(1, within(0.02));
+        assertThat(Moments.standardDeviation(fit.residuals(points[0], points))).isEqualTo(1, within(0.02));
     }
 
     @Test

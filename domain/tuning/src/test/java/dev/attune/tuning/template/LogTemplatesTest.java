@@ -135,7 +135,7 @@ class LogTemplatesTest {
         small.add("x ".repeat(100_000), NOW);
 
         assertThat(small.all()).hasSize(16);
-        assertThat(small.all().get(15).tokens()).hasSize(Masking.TOKENS_MAX);
+        assertThat(small.all().get(15).tokens()).hasSize(LogMasker.TOKENS_MAX);
     }
 
     @Test
@@ -214,8 +214,8 @@ class LogTemplatesTest {
         Map<Integer, Integer> sizes = new TreeMap<>();
         for (String hostile :
                 List.of("\"".repeat(50_000), "a@".repeat(50_000), "/a".repeat(50_000), "1.".repeat(50_000)))
-            sizes.merge(Masking.tokens(hostile).size(), 1, Integer::sum);
+            sizes.merge(LogMasker.tokens(hostile).size(), 1, Integer::sum);
 
-        assertThat(sizes.keySet()).allMatch(size -> size <= Masking.TOKENS_MAX);
+        assertThat(sizes.keySet()).allMatch(size -> size <= LogMasker.TOKENS_MAX);
     }
 }

@@ -80,7 +80,7 @@ final class ExportMemory {
     }
 
     /** Releases the memory of the protobuf message, and keeps that of the measurements and log lines. */
-    void retainOnly(Received received) {
+    void retainOnly(ParsedExport received) {
         held.resize(Math.max(measurementBytes, received.bytes()));
     }
 

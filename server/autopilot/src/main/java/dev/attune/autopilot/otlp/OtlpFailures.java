@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class OtlpFailures {
     private OtlpFailures() {}
 
-    static Reply told(Reply problem, @Nullable String contentType) {
+    static Reply toOtlpReply(Reply problem, @Nullable String contentType) {
         Problem known = Json.read(problem.body(), Problem.class);
         int number = RpcStatus.number(ErrorCode.valueOf(known.code()));
         String message = known.detail();

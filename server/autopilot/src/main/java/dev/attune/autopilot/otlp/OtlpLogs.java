@@ -24,8 +24,8 @@ final class OtlpLogs {
 
     private OtlpLogs() {}
 
-    static Received read(ExportLogsServiceRequest request, Senders senders) {
-        Received received = new Received();
+    static ParsedExport read(ExportLogsServiceRequest request, OtlpResourceMapper senders) {
+        ParsedExport received = new ParsedExport();
         for (ResourceLogs each : request.getResourceLogsList()) {
             List<LogLine> lines = new ArrayList<>();
             for (ScopeLogs scope : each.getScopeLogsList())

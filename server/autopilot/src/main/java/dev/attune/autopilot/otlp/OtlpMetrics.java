@@ -31,17 +31,17 @@ final class OtlpMetrics {
     private static final double ENDED = Double.longBitsToDouble(Sample.STALE_MARKER);
     private static final int NO_RECORDED_VALUE = 1;
 
-    private final Received received;
+    private final ParsedExport received;
     private final ExportMemory memory;
     private final List<Measurement> measurements = new ArrayList<>();
 
-    private OtlpMetrics(Received received, ExportMemory memory) {
+    private OtlpMetrics(ParsedExport received, ExportMemory memory) {
         this.memory = memory;
         this.received = received;
     }
 
-    static Received read(ExportMetricsServiceRequest request, Senders senders, ExportMemory memory) {
-        Received received = new Received();
+    static ParsedExport read(ExportMetricsServiceRequest request, OtlpResourceMapper senders, ExportMemory memory) {
+        ParsedExport received = new ParsedExport();
         for (ResourceMetrics each : request.getResourceMetricsList()) {
             OtlpMetrics reader = new OtlpMetrics(received, memory);
             int points = 0;
@@ -273,7 +273,7 @@ final class OtlpMetrics {
     /** Renames the labels that only the server may set, as Prometheus does. */
     private static SortedMap<String, String> labels(List<KeyValue> attributes) {
         SortedMap<String, String> labels = new TreeMap<>();
-        Senders.attributes(attributes).forEach((name, value) -> {
+        OtlpResourceMapper.attributes(attributes).forEach((name, value) -> {
             String label = MetricNames.label(name);
             boolean ours = label.equals("instance") || label.equals("cohort");
             labels.put(ours ? "exported_" + label : label, value);

@@ -60,7 +60,7 @@ public final class OtlpRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.facade(new Facade("otlp", "/v1/", true, Credential.BEARER, OtlpFailures::told));
+        table.facade(new Facade("otlp", "/v1/", true, Credential.BEARER, OtlpFailures::toOtlpReply));
         table.add(
                 declareBodies(Route.postAsync(
                                 "/v1/metrics",
@@ -101,7 +101,7 @@ public final class OtlpRoutes implements Routes {
     /** Reads a message of one kind. */
     @FunctionalInterface
     private interface Reader {
-        Received read(Message message, Senders senders, ExportMemory memory);
+        ParsedExport read(Message message, OtlpResourceMapper senders, ExportMemory memory);
     }
 
     /** The number of rejected items and the reason, for the response. */
@@ -112,7 +112,7 @@ public final class OtlpRoutes implements Routes {
         boolean json = isJson(request);
         String encoding = request.header("Content-Encoding").orElse("");
         String environment = request.header("Attune-Environment").orElse("");
-        Senders senders = new Senders(request.principal(), environment);
+        OtlpResourceMapper senders = new OtlpResourceMapper(request.principal(), environment);
         int bytesMax = (int) Math.min(INFLATED_BYTES_MAX, memory.parsing().limit() / PARSING_DIVISOR);
         if (request.body().size() > bytesMax)
             throw new AttuneException(
@@ -121,12 +121,12 @@ public final class OtlpRoutes implements Routes {
                             + " bytes, this node's limit for one export (derived from ATTUNE_HEAP)");
         long room = Math.min(bytesMax, (long) request.body().size() * (encoding.isEmpty() ? 1 : INFLATION_GUESS));
         Reservation held = memory.parsing().reservation();
-        BiFunction<Integer, Long, Received> decode = (size, limit) -> {
+        BiFunction<Integer, Long, ParsedExport> decode = (size, limit) -> {
             ExportMemory decoded = new ExportMemory(limit, held);
             // The decompressed body, and then the strings of the message.
             decoded.count(size);
             byte[] plain = GzipDecoder.decode(request.body(), encoding, size);
-            Received received = reader.read(parse(plain, json, into, decoded), senders, decoded);
+            ParsedExport received = reader.read(parse(plain, json, into, decoded), senders, decoded);
             decoded.retainOnly(received);
             return received;
         };
@@ -186,7 +186,7 @@ public final class OtlpRoutes implements Routes {
         }
     }
 
-    private static Refusals refusals(Received received, IngestResult taken) {
+    private static Refusals refusals(ParsedExport received, IngestResult taken) {
         long count = received.refused() + received.points(taken.refused()) + taken.linesRefused();
         String why = received.reasons();
         if (taken.refused() > 0) why += (why.isEmpty() ? "" : "; ") + taken.why();
@@ -206,11 +206,11 @@ public final class OtlpRoutes implements Routes {
         return Reply.json(200, new OtlpReceipt(refusals.count > 0 ? rejected : null));
     }
 
-    private static Received metrics(Message message, Senders senders, ExportMemory memory) {
+    private static ParsedExport metrics(Message message, OtlpResourceMapper senders, ExportMemory memory) {
         return OtlpMetrics.read((ExportMetricsServiceRequest) message, senders, memory);
     }
 
-    private static Received logs(Message message, Senders senders) {
+    private static ParsedExport logs(Message message, OtlpResourceMapper senders) {
         return OtlpLogs.read((ExportLogsServiceRequest) message, senders);
     }
 

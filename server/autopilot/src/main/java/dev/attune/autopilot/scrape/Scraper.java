@@ -39,9 +39,9 @@ public final class Scraper {
     private final SignalNode signals;
     private final BooleanSupplier leading;
     private final Duration interval;
-    private final MetricsPages pages;
+    private final ScrapeClient client;
     private final MemoryPool memory;
-    private final Set<ScrapeTarget> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<ScrapeTarget> inProgress = ConcurrentHashMap.newKeySet();
     private final Map<ScrapeTarget, Long> dueNanos = new HashMap<>();
     private int skipped;
 
@@ -56,7 +56,7 @@ public final class Scraper {
         this.memory = memory;
         this.leading = leading;
         this.interval = interval;
-        this.pages = new MetricsPages(Duration.ofMillis(Math.min(5_000, interval.toMillis() * 4 / 5)));
+        this.client = new ScrapeClient(Duration.ofMillis(Math.min(5_000, interval.toMillis() * 4 / 5)));
     }
 
     public void start(ScheduledExecutorService timer) {
@@ -78,14 +78,14 @@ public final class Scraper {
                 dueNanos.put(each, nowNanos + within);
             } else if (nowNanos - due >= 0) {
                 dueNanos.put(each, Math.max(due, nowNanos - interval.toNanos()) + interval.toNanos());
-                if (underWay.add(each)) visit(each);
+                if (inProgress.add(each)) scrape(each);
             }
         }
     }
 
     private List<ScrapeTarget> targets() {
         List<ScrapeTarget> all = new ArrayList<>();
-        List<SignalNode.Exposed> configured = signals.exposed();
+        List<SignalNode.Exposed> configured = signals.listScrapeTargets();
         int skippedNow = Math.max(0, configured.size() - TARGETS_MAX);
         if (skippedNow > 0 && skippedNow != skipped)
             LOG.warn("event=scrape-targets-skipped count={} limit={}", skippedNow, TARGETS_MAX);
@@ -111,14 +111,14 @@ public final class Scraper {
         return byRank.values().stream().flatMap(List::stream).limit(TARGETS_MAX).toList();
     }
 
-    private void visit(ScrapeTarget target) {
+    private void scrape(ScrapeTarget target) {
         Reservation held = memory.reservation();
-        pages.fetch(target.address(), bytes -> reserve(held, bytes))
+        client.fetch(target.address(), bytes -> reserve(held, bytes))
                 .handle((page, failure) -> take(target, page, failure, held))
                 .thenCompose(stored -> stored)
                 .whenComplete((stored, lost) -> {
                     held.close();
-                    underWay.remove(target);
+                    inProgress.remove(target);
                     if (lost != null) LOG.debug("event=scrape-lost target={}", target.address(), lost);
                 });
     }

@@ -103,8 +103,8 @@ final class AppSignals {
     synchronized IngestResult take(SignalBatch batch, String instance, boolean joined, Room room, long nowMillis) {
         heardMillis = nowMillis;
         limitStore(room);
-        EnumMap<SampleOutcome, Long> fates = new EnumMap<>(SampleOutcome.class);
-        for (Measurement each : batch.measurements()) fates.merge(offer(each, instance, nowMillis), 1L, Long::sum);
+        EnumMap<SampleOutcome, Long> outcomes = new EnumMap<>(SampleOutcome.class);
+        for (Measurement each : batch.measurements()) outcomes.merge(offer(each, instance, nowMillis), 1L, Long::sum);
         long counted = 0;
         // A line can add a template, and counters for its instance.
         if (room.kept > 0) for (LogLine each : batch.lines()) if (count(each, instance, nowMillis)) counted++;
@@ -112,7 +112,7 @@ final class AppSignals {
         if (joined) unconnected.remove(instance);
         else if (counted > 0 || unconnected.containsKey(instance)) unconnected.put(instance, nowMillis);
         if (counted > 0) measureLogs();
-        IngestResult taken = new IngestResult(fates, counted, batch.lines().size() - counted);
+        IngestResult taken = new IngestResult(outcomes, counted, batch.lines().size() - counted);
         note(
                 batch.source(),
                 instance,
@@ -122,7 +122,7 @@ final class AppSignals {
                 room.kept > 0 ? SOURCES_MAX : Math.max(1, Math.min(SOURCES_MAX, sources.size())));
         SignalOrigin source = batch.source();
         long versionBytesMax = deployments.bytes() + Math.max(0, joined ? room.kept : room.discovered);
-        deployments.heard(source.door(), instance, source.attributes().getOrDefault(VERSION, ""), nowMillis);
+        deployments.recordVersion(source.door(), instance, source.attributes().getOrDefault(VERSION, ""), nowMillis);
         deployments.shrinkTo(versionBytesMax);
         return taken;
     }
@@ -311,7 +311,7 @@ final class AppSignals {
     synchronized void deployed(String version, Room room, long nowMillis) {
         heardMillis = nowMillis;
         long bytesMax = deployments.bytes() + Math.max(0, room.kept);
-        deployments.told(version, nowMillis);
+        deployments.recordDeployment(version, nowMillis);
         deployments.shrinkTo(bytesMax);
     }
 
@@ -333,11 +333,11 @@ final class AppSignals {
     }
 
     /** A template and the level of its last line. */
-    record Levelled(LogTemplate template, String level) {}
+    record TemplateWithLevel(LogTemplate template, String level) {}
 
-    synchronized List<Levelled> templates() {
+    synchronized List<TemplateWithLevel> templates() {
         return templates.all().stream()
-                .map(each -> new Levelled(each, templateLevels.getOrDefault(each.id(), "")))
+                .map(each -> new TemplateWithLevel(each, templateLevels.getOrDefault(each.id(), "")))
                 .toList();
     }
 

@@ -46,7 +46,7 @@ final class Deployments {
      * @param door the protocol of the report
      * @param version empty if the instance reports none
      */
-    void heard(String door, String instance, String version, long nowMillis) {
+    void recordVersion(String door, String instance, String version, long nowMillis) {
         if (instance.isEmpty() || version.isEmpty()) return;
         Map<String, String> known = versions.computeIfAbsent(door, none -> new LinkedHashMap<>(16, 0.75f, true));
         String before = known.get(instance);
@@ -83,7 +83,7 @@ final class Deployments {
     }
 
     /** Records a deployment that was reported through the API. */
-    void told(String version, long nowMillis) {
+    void recordDeployment(String version, long nowMillis) {
         note("version " + version + " is deployed", nowMillis);
     }
 

@@ -30,7 +30,7 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
     public IngestResult plus(IngestResult other) {
         EnumMap<SampleOutcome, Long> sum = new EnumMap<>(SampleOutcome.class);
         sum.putAll(measurements);
-        other.measurements.forEach((fate, count) -> sum.merge(fate, count, Long::sum));
+        other.measurements.forEach((outcome, count) -> sum.merge(outcome, count, Long::sum));
         return new IngestResult(sum, lines + other.lines, linesRefused + other.linesRefused);
     }
 
@@ -46,15 +46,15 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
     /** Describes why measurements were dropped; empty if none were. */
     public String why() {
         StringBuilder why = new StringBuilder();
-        measurements.forEach((fate, count) -> {
-            if (fate == SampleOutcome.KEPT || fate == SampleOutcome.DISCOVERED || count == 0) return;
+        measurements.forEach((outcome, count) -> {
+            if (outcome == SampleOutcome.KEPT || outcome == SampleOutcome.DISCOVERED || count == 0) return;
             if (!why.isEmpty()) why.append(", ");
             why.append(count)
                     .append(' ')
-                    .append(fate.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-            if (fate == SampleOutcome.MEMORY_BUDGET)
+                    .append(outcome.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            if (outcome == SampleOutcome.MEMORY_BUDGET)
                 why.append(" (the leader's memory for metrics is full; raise ATTUNE_HEAP or send fewer series)");
-            if (fate == SampleOutcome.APPLICATION_LIMIT)
+            if (outcome == SampleOutcome.APPLICATION_LIMIT)
                 why.append(" (the leader holds the metrics of " + LeaderSignalStore.APPLICATIONS_MAX
                         + " applications already)");
         });
@@ -63,7 +63,7 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
 
     byte[] encode() {
         Encoder out = new Encoder().varint(lines).varint(linesRefused).varint(measurements.size());
-        measurements.forEach((fate, count) -> out.text(fate.name()).varint(count));
+        measurements.forEach((outcome, count) -> out.text(outcome.name()).varint(count));
         return out.toArray();
     }
 
@@ -71,14 +71,14 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
         Decoder in = new Decoder(encoded);
         long lines = in.varint();
         long refused = in.varint();
-        EnumMap<SampleOutcome, Long> fates = new EnumMap<>(SampleOutcome.class);
+        EnumMap<SampleOutcome, Long> outcomes = new EnumMap<>(SampleOutcome.class);
         int count = in.count(2);
         for (int i = 0; i < count; i++) {
             String name = in.text();
             long number = in.varint();
             for (SampleOutcome each : SampleOutcome.values())
-                if (each.name().equals(name)) fates.merge(each, number, Long::sum);
+                if (each.name().equals(name)) outcomes.merge(each, number, Long::sum);
         }
-        return new IngestResult(fates, lines, refused);
+        return new IngestResult(outcomes, lines, refused);
     }
 }

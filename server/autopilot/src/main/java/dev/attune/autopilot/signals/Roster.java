@@ -156,7 +156,7 @@ final class Roster {
     }
 
     /** Returns the releases that an instance is known to have applied, by file. */
-    synchronized SortedMap<String, Long> inForce(SignalScope scope, String instance) {
+    synchronized SortedMap<String, Long> appliedReleases(SignalScope scope, String instance) {
         SortedMap<String, Long> releases = new TreeMap<>();
         SortedMap<String, Joined> all = byScope.get(scope);
         Joined joined = all == null ? null : all.get(instance);

@@ -50,7 +50,7 @@ final class SettingsFollower {
     }
 
     /** Reloads the settings asynchronously. A failed reload keeps the previous settings. */
-    void look() {
+    void reload() {
         if (!reading.compareAndSet(false, true)) return;
         // Compiling the label patterns can take seconds.
         CompletableFuture.completedFuture(SignalSettings.all())

@@ -39,7 +39,7 @@ public final class SignalNode {
 
     private static final int PART_MAX = 500;
     private static final int CALL_BYTES_MAX = 2 << 20;
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
     private static final int PEER_CALL_BYTES = 512;
     // A waiting query retains its request, also after the client has disconnected.
     private static final int QUERY_BYTES = 8 << 10;
@@ -53,7 +53,7 @@ public final class SignalNode {
     private final Reservation pending;
     private final AtomicBoolean led = new AtomicBoolean();
     private final AtomicLong stepped = new AtomicLong();
-    private final SignalAnswers answers;
+    private final SignalQueryHandler answers;
     private final SettingsFollower settings;
     // Null until this node forwards for the first time. Guarded by this.
     private @Nullable LeaderLink link;
@@ -91,7 +91,7 @@ public final class SignalNode {
                 roster,
                 dependencies.instances(),
                 left -> signals.left(left, dependencies.clock().millis()));
-        answers = new SignalAnswers(this);
+        answers = new SignalQueryHandler(this);
         settings = new SettingsFollower(new KeyspaceClient(dependencies.keyspace()), signals, dependencies.workers());
     }
 
@@ -106,7 +106,7 @@ public final class SignalNode {
     /**
      * Returns the current scrape targets: the configured ones, and those from instance labels where that is enabled.
      */
-    public List<Exposed> exposed() {
+    public List<Exposed> listScrapeTargets() {
         List<Exposed> all = new ArrayList<>();
         settings.settings().forEach((scope, each) -> {
             each.targets().forEach((instance, address) -> all.add(new Exposed(scope, instance, address.toString())));
@@ -152,17 +152,17 @@ public final class SignalNode {
                 return queryHere(question);
             }
         });
-        dependencies.timer().scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        dependencies.timer().scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void requireLeading() {
         if (!dependencies.status().get().isLeader())
             throw new AttuneException(ErrorCode.NOT_LEADER, "This node keeps no signals.");
-        look();
+        poll();
     }
 
     /** Reacts to a change of leadership, and runs the tasks that are due once per step. */
-    private void look() {
+    private void poll() {
         boolean leads = dependencies.status().get().isLeader();
         long now = dependencies.clock().millis();
         if (led.getAndSet(leads) != leads) {
@@ -178,7 +178,7 @@ public final class SignalNode {
         follower.start();
         long step = signals.steps().at(now);
         if (stepped.getAndSet(step) == step) return;
-        settings.look();
+        settings.reload();
         dependencies.workers().execute(() -> signals.step(dependencies.clock().millis()));
     }
 
@@ -186,7 +186,7 @@ public final class SignalNode {
     public CompletableFuture<IngestResult> take(List<SignalBatch> batches, long bytes) {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {
-            look();
+            poll();
             return takeHere(() -> batches, bytes);
         }
         MetricReducer reducer = linkTo(leader(status), status.term()).reducer;
@@ -258,12 +258,12 @@ public final class SignalNode {
     }
 
     private CompletableFuture<IngestResult> takeHere(Supplier<List<SignalBatch>> batches, long bytes) {
-        return working(
+        return runOnWorker(
                 bytes, () -> signals.take(batches.get(), dependencies.clock().millis()));
     }
 
     /** Runs a task on a worker thread, and counts {@code bytes} against the limit of work in progress meanwhile. */
-    <T> CompletableFuture<T> working(long bytes, Supplier<T> work) {
+    <T> CompletableFuture<T> runOnWorker(long bytes, Supplier<T> work) {
         return admitted(bytes, () -> CompletableFuture.supplyAsync(work, dependencies.workers()));
     }
 
@@ -304,7 +304,7 @@ public final class SignalNode {
     public CompletableFuture<Bytes> ask(Bytes question) {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {
-            look();
+            poll();
             return queryHere(question);
         }
         return holdQuery(question, () -> peers.ask(leader(status), question));

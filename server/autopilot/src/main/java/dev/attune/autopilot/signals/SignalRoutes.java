@@ -41,7 +41,7 @@ public final class SignalRoutes implements Routes {
                                 SIGNALS,
                                 Permission.READ,
                                 "listSignals",
-                                request -> told(signals.metrics(request.principal(), scope(request))))
+                                request -> toReply(signals.metrics(request.principal(), scope(request))))
                         .needs(Verb.READ)
                         .returns(200, MetricList.class)
                         .summary(
@@ -58,7 +58,7 @@ public final class SignalRoutes implements Routes {
                         SIGNALS + "/templates",
                         Permission.READ,
                         "listLogTemplates",
-                        request -> told(signals.templates(
+                        request -> toReply(signals.templates(
                                 request.principal(),
                                 scope(request),
                                 request.query("level").orElse("").toUpperCase(Locale.ROOT))))
@@ -70,7 +70,7 @@ public final class SignalRoutes implements Routes {
                         SIGNALS + "/sources",
                         Permission.READ,
                         "listSignalSources",
-                        request -> told(signals.sources(request.principal(), scope(request))))
+                        request -> toReply(signals.sources(request.principal(), scope(request))))
                 .needs(Verb.READ)
                 .returns(200, SenderList.class)
                 .summary("Who sends signals, which instance each is, and what it applied."));
@@ -79,7 +79,7 @@ public final class SignalRoutes implements Routes {
                                 DEPLOYMENTS,
                                 Permission.READ,
                                 "listDeployments",
-                                request -> told(signals.deployments(request.principal(), scope(request))))
+                                request -> toReply(signals.deployments(request.principal(), scope(request))))
                         .needs(Verb.READ)
                         .returns(200, DeploymentList.class)
                         .summary(
@@ -98,7 +98,7 @@ public final class SignalRoutes implements Routes {
         if (version.isBlank() || version.length() > VERSION_MAX)
             throw FileRequests.invalid(
                     "version: " + version.length() + " characters (expected: 1.." + VERSION_MAX + ")");
-        return told(signals.deployed(request.principal(), scope(request), version));
+        return toReply(signals.deployed(request.principal(), scope(request), version));
     }
 
     private CompletableFuture<Reply> query(Request request) {
@@ -109,7 +109,7 @@ public final class SignalRoutes implements Routes {
         long seconds = request.queryLong("seconds", 600);
         if (seconds > WINDOW_SECONDS_MAX)
             throw FileRequests.invalid("seconds: " + seconds + " (expected: <= " + WINDOW_SECONDS_MAX + ")");
-        return told(signals.query(
+        return toReply(signals.query(
                 request.principal(),
                 scope(request),
                 expression,
@@ -122,7 +122,7 @@ public final class SignalRoutes implements Routes {
         return FileRequests.checked(() -> new SignalScope(request.path("env"), request.path("app")));
     }
 
-    private static CompletableFuture<Reply> told(CompletableFuture<Bytes> answer) {
+    private static CompletableFuture<Reply> toReply(CompletableFuture<Bytes> answer) {
         return answer.thenApply(json -> Reply.bytes(200, "application/json", json));
     }
 }

@@ -55,7 +55,7 @@ public final class SignalService {
      */
     public <T> CompletableFuture<T> reading(Principal caller, long bytes, Supplier<T> read) {
         caller.require(Permission.KNOWN);
-        return node.working(bytes, read);
+        return node.runOnWorker(bytes, read);
     }
 
     /** Lists an application's metrics with and without history, and the counts of dropped samples. */

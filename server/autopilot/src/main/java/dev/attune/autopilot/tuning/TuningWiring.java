@@ -3,8 +3,8 @@ package dev.attune.autopilot.tuning;
 import dev.attune.autopilot.tuning.api.KeyTimelineService;
 import dev.attune.autopilot.tuning.api.NewestDecisions;
 import dev.attune.autopilot.tuning.api.OverrideRoutes;
+import dev.attune.autopilot.tuning.api.PendingProposals;
 import dev.attune.autopilot.tuning.api.TuneRoutes;
-import dev.attune.autopilot.tuning.api.WaitingPolicies;
 import dev.attune.autopilot.tuning.describe.PolicyDescriptionRoutes;
 import dev.attune.autopilot.tuning.describe.PolicyDescriptionService;
 import dev.attune.autopilot.tuning.engine.PolicySignals;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 
 /** Wires the tuning services and routes of a node. */
 public final class TuningWiring {
-    private final TuningMetrics meters = new TuningMetrics();
+    private final TuningMetrics metrics = new TuningMetrics();
     private final TuningHost host;
     private final TuneRoutes routes;
     private final OverrideRoutes switches;
@@ -67,7 +67,7 @@ public final class TuningWiring {
                 given.audit(),
                 given.signals(),
                 cachedPolicies,
-                meters,
+                metrics,
                 given.clock());
         PolicyQueryService views = new PolicyQueryService(
                 reads,
@@ -75,14 +75,15 @@ public final class TuningWiring {
                 cachedPolicies,
                 given.files().pipeline().rolloutIndex());
         DecisionService decisions = new DecisionService(services, views);
-        OverrideService holds =
+        OverrideService overrides =
                 new OverrideService(services, views, given.files().publisher());
-        BacktestService lab = new BacktestService(services, views, given.policies());
+        BacktestService backtests = new BacktestService(services, views, given.policies());
         host = new TuningHost(services, given.status());
-        routes = new TuneRoutes(views, decisions, holds, lab, new KeyTimelineService(reads, views), given.clock());
-        proposals = new WaitingPolicies(views, given.clock());
+        routes = new TuneRoutes(
+                views, decisions, overrides, backtests, new KeyTimelineService(reads, views), given.clock());
+        proposals = new PendingProposals(views, given.clock());
         newest = new NewestDecisions(views);
-        switches = new OverrideRoutes(holds);
+        switches = new OverrideRoutes(overrides);
         descriptions = new PolicyDescriptionRoutes(new PolicyDescriptionService(views, cachedPolicies));
     }
 
@@ -93,8 +94,8 @@ public final class TuningWiring {
     }
 
     /** Runs the policies that are due. Blocks. Call it about once a second on the leader, never concurrently. */
-    public void turn() {
-        host.turn();
+    public void runIteration() {
+        host.runIteration();
     }
 
     /** Returns the source of the proposals that await approval. */
@@ -107,7 +108,7 @@ public final class TuningWiring {
         return newest;
     }
 
-    public TuningMetrics meters() {
-        return meters;
+    public TuningMetrics metrics() {
+        return metrics;
     }
 }

@@ -69,14 +69,14 @@ public final class CanaryAnalyzer {
     }
 
     /** Checks every running rollout. Call it about once a second while this node is the leader. */
-    public CompletableFuture<Void> look() {
+    public CompletableFuture<Void> check() {
         return dependencies.unfinished().get().thenCompose(all -> {
             forget(all);
             times.note(all, dependencies.clock().millis());
             CompletableFuture<Void> done = noteRollbacks(all);
             for (Rollout each : all)
                 if (each.record().plan().strategy() instanceof Strategy.Progressive)
-                    done = done.thenCompose(before -> look(each));
+                    done = done.thenCompose(before -> check(each));
             return done;
         });
     }
@@ -122,7 +122,7 @@ public final class CanaryAnalyzer {
         });
     }
 
-    private CompletableFuture<Void> look(Rollout rollout) {
+    private CompletableFuture<Void> check(Rollout rollout) {
         RolloutRecord record = rollout.record();
         if (record.phase() != Phase.STAGE) return CompletableFuture.completedFuture(null);
         return guardsOf(record)
@@ -136,7 +136,7 @@ public final class CanaryAnalyzer {
                                         none -> new StageWatch(dependencies.signals(), specs.get(), times));
                             }
                             Optional<StageWatch.Finding> finding =
-                                    watch.look(rollout, dependencies.clock().millis());
+                                    watch.check(rollout, dependencies.clock().millis());
                             return finding.map(each -> write(rollout, each))
                                     .orElseGet(() -> CompletableFuture.completedFuture(null));
                         },

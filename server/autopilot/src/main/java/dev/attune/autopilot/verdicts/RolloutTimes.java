@@ -78,7 +78,7 @@ public final class RolloutTimes {
     }
 
     /** Returns when rollouts other than {@code rollout} ran on an application. Pass 0 to include all. */
-    synchronized Disturbances over(SignalScope scope, long rollout) {
+    synchronized Disturbances findDisturbances(SignalScope scope, long rollout) {
         TreeMap<Long, Span> known = spans.get(scope);
         if (known == null) return Disturbances.NONE;
         List<Span> others = new ArrayList<>();

@@ -21,9 +21,9 @@ import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.Disturbances;
 import dev.attune.tuning.verdict.GuardVerdict;
+import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
 import dev.attune.tuning.verdict.StageEvidence.NewError;
-import dev.attune.tuning.verdict.StageJudge;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.time.Instant;
@@ -46,7 +46,7 @@ final class StageWatch {
     private static final int PASS_STEPS_MIN = 6;
 
     /** Within this time of a deployment, its effect cannot be distinguished from that of the release. */
-    private static final long BESIDE_MILLIS = 600_000;
+    private static final long DEPLOYMENT_MARGIN_MILLIS = 600_000;
 
     private final LeaderSignalStore signals;
     private final List<GuardSpec> guards;
@@ -64,7 +64,7 @@ final class StageWatch {
     private long begunMillis;
     private long calmMillis;
     private long changedAtMillis = -1;
-    private long lookedStep = Long.MIN_VALUE;
+    private long checkedStep = Long.MIN_VALUE;
 
     StageWatch(LeaderSignalStore signals, List<GuardSpec> guards, RolloutTimes times) {
         this.signals = signals;
@@ -80,7 +80,7 @@ final class StageWatch {
     record Finding(dev.attune.rollout.record.VerdictRecord verdict, Bytes evidence) {}
 
     /** Evaluates the stage. Returns empty while canaries have yet to respond, or if this step was already checked. */
-    Optional<Finding> look(Rollout rollout, long nowMillis) {
+    Optional<Finding> check(Rollout rollout, long nowMillis) {
         RolloutRecord record = rollout.record();
         ComparisonGroups sides = ComparisonGroups.of(record, rollout.targets());
         // The bound also moves when a canary is replaced.
@@ -97,8 +97,8 @@ final class StageWatch {
             changedAtMillis = Math.max(nowMillis, calmMillis);
         }
         long step = signals.steps().at(nowMillis);
-        if (step == lookedStep) return Optional.empty();
-        lookedStep = step;
+        if (step == checkedStep) return Optional.empty();
+        checkedStep = step;
         charts.moveTo(record.step());
         Strategy.Progressive progressive = (Strategy.Progressive) record.plan().strategy();
         long minimum = progressive.stages().get(stage).minimumMillis();
@@ -107,7 +107,7 @@ final class StageWatch {
         EvidenceCollector shown = new EvidenceCollector();
         for (SignalScope scope : sides.byScope().keySet()) {
             if (sides.count(scope, ComparisonSide.CANARY) == 0) continue;
-            StageVerdict one = judge(sides, scope, minimum, nowMillis);
+            StageVerdict one = evaluate(sides, scope, minimum, nowMillis);
             shown.add(one.verdict(), json(scope, sides, one));
             if (none || one.verdict().compareTo(worst.verdict()) > 0) worst = one;
             none = false;
@@ -130,7 +130,7 @@ final class StageWatch {
         if (addsNobody) {
             // The stage adds no instance, as during the bake time, so the same comparison continues.
             stage = record.at().stage();
-            lookedStep = Long.MIN_VALUE;
+            checkedStep = Long.MIN_VALUE;
             return;
         }
         // The evidence of a counting guard carries over to the next stage.
@@ -139,7 +139,7 @@ final class StageWatch {
         stage = record.at().stage();
         begunMillis = Math.min(record.times().phaseMillis(), nowMillis);
         changedAtMillis = -1;
-        lookedStep = Long.MIN_VALUE;
+        checkedStep = Long.MIN_VALUE;
         close(nowMillis);
         rollout = record.number();
         owner = "rollout/" + record.environment() + "/" + record.number();
@@ -162,15 +162,15 @@ final class StageWatch {
         compared = new TreeMap<>();
     }
 
-    private StageVerdict judge(ComparisonGroups sides, SignalScope scope, long minimumMillis, long nowMillis) {
+    private StageVerdict evaluate(ComparisonGroups sides, SignalScope scope, long minimumMillis, long nowMillis) {
         SortedMap<String, ComparisonSide> cohorts = sides.byScope().getOrDefault(scope, new TreeMap<>());
         long elapsed = Math.max(0, nowMillis - changedAtMillis);
-        StageJudge judge = new StageJudge(
-                StageJudge.DEFAULT.alpha(),
+        StageEvaluator evaluator = new StageEvaluator(
+                StageEvaluator.DEFAULT.alpha(),
                 Math.max(signals.steps().times(PASS_STEPS_MIN), minimumMillis),
-                StageJudge.DEFAULT.pointsMin());
-        String beside =
-                signals.deployedSince(scope, begunMillis - BESIDE_MILLIS).orElse("");
+                StageEvaluator.DEFAULT.pointsMin());
+        String deployment = signals.deployedSince(scope, begunMillis - DEPLOYMENT_MARGIN_MILLIS)
+                .orElse("");
         boolean asked = guards.stream().anyMatch(GuardSpec.NewErrors.class::isInstance);
         List<NewError> errors = asked ? signals.newErrors(scope, owner) : List.of();
         // Usual errors are learned before the release. A baseline group also shows them afterwards.
@@ -178,13 +178,13 @@ final class StageWatch {
         boolean warm =
                 signals.sinceMillis(scope) <= learnedUntil - signals.steps().times(WARM_STEPS);
         StageEvidence stage =
-                new StageEvidence(List.of(), sides.canaries(), warm ? errors : List.of(), elapsed, beside);
+                new StageEvidence(List.of(), sides.canaries(), warm ? errors : List.of(), elapsed, deployment);
         Change change = new Change(begunMillis, changedAtMillis, calmMillis);
-        Disturbances others = times.over(scope, rollout);
-        StageVerdict verdict = evaluate(scope, nowMillis, () -> judge.judge(stage), view -> {
+        Disturbances others = times.findDisturbances(scope, rollout);
+        StageVerdict verdict = evaluateWithBackoff(scope, nowMillis, () -> evaluator.evaluate(stage), view -> {
             StageAnalysis analysis =
                     new StageAnalysis(view.store(), withoutDeparted(cohorts, view.fleet()), change, others, nowMillis);
-            StageVerdict found = analysis.judge(judge, guards, stage, earlier);
+            StageVerdict found = analysis.evaluate(evaluator, guards, stage, earlier);
             charts.record(scope, guards, new GuardSampler(analysis));
             return found;
         });
@@ -206,7 +206,7 @@ final class StageWatch {
     }
 
     /** After a timeout the stage cannot pass, but lost canaries and new errors still fail it. */
-    private StageVerdict evaluate(
+    private StageVerdict evaluateWithBackoff(
             SignalScope scope,
             long nowMillis,
             Supplier<StageVerdict> withoutMetrics,

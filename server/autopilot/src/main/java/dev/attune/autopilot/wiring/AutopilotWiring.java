@@ -16,9 +16,9 @@ import dev.attune.autopilot.signals.SignalSettingsRoutes;
 import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.autopilot.tuning.engine.LeaderSignals;
 import dev.attune.autopilot.verdicts.CanaryAnalyzer;
+import dev.attune.autopilot.verdicts.GuardHistoryCheck;
 import dev.attune.autopilot.verdicts.Guards;
 import dev.attune.autopilot.verdicts.RolloutTimes;
-import dev.attune.autopilot.verdicts.WarmUp;
 import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.MetricsText;
 import dev.attune.services.audit.Audit;
@@ -78,7 +78,7 @@ final class AutopilotWiring implements Autopilot {
                 alerts,
                 sources.instances(),
                 reads::compatibilityLevel,
-                new WarmUp(signals, guards, rolloutTimes, clock));
+                new GuardHistoryCheck(signals, guards, rolloutTimes, clock));
     }
 
     @Override
@@ -119,12 +119,12 @@ final class AutopilotWiring implements Autopilot {
                 startIngestion(table, leader);
                 startCanaryAnalysis(rollouts, leader);
                 tuning.mount(table);
-                leader.every(1, "tuning", tuning::turn);
+                leader.every(1, "tuning", tuning::runIteration);
             }
 
             @Override
             public void writeMetrics(MetricsText out) {
-                tuning.meters().writeTo(out);
+                tuning.metrics().writeTo(out);
             }
         };
     }
@@ -156,6 +156,6 @@ final class AutopilotWiring implements Autopilot {
         CanaryAnalyzer.Dependencies dependencies =
                 new CanaryAnalyzer.Dependencies(reads, signals.signals(), rollouts::active, host.workers(), clock);
         CanaryAnalyzer analyzer = new CanaryAnalyzer(dependencies, guards, rolloutTimes);
-        leader.every(1, "canary-analysis", () -> Futures.await(analyzer.look()));
+        leader.every(1, "canary-analysis", () -> Futures.await(analyzer.check()));
     }
 }

@@ -31,7 +31,7 @@ final class OtlpLogsTest {
                 + "\"scopeLogs\":[{\"logRecords\":[" + record + "]}]}]}";
         ExportLogsServiceRequest.Builder request = ExportLogsServiceRequest.newBuilder();
         OtlpJson.read(json.getBytes(StandardCharsets.UTF_8), request);
-        Received received = OtlpLogs.read(request.build(), new Senders(ORDERS, "prod"));
+        ParsedExport received = OtlpLogs.read(request.build(), new OtlpResourceMapper(ORDERS, "prod"));
         assertThat(received.reasons()).isEmpty();
         return received.batches.get(0).lines().get(0);
     }

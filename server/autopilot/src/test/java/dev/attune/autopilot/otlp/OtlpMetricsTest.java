@@ -28,13 +28,13 @@ final class OtlpMetricsTest {
             new FilePermissions(List.of(new Grant("prod", "orders", "*", EnumSet.of(Verb.REPORT)))),
             List.of(),
             0);
-    private static final Senders SENDERS = new Senders(ORDERS, "prod");
+    private static final OtlpResourceMapper SENDERS = new OtlpResourceMapper(ORDERS, "prod");
 
-    private static Received read(String metrics) {
+    private static ParsedExport read(String metrics) {
         return read("orders", metrics);
     }
 
-    private static Received read(String application, String metrics) {
+    private static ParsedExport read(String application, String metrics) {
         String json = "{\"resourceMetrics\":[{\"resource\":{\"attributes\":["
                 + "{\"key\":\"service.name\",\"value\":{\"stringValue\":\"" + application + "\"}},"
                 + "{\"key\":\"service.instance.id\",\"value\":{\"stringValue\":\"i1\"}}]},"
@@ -45,7 +45,7 @@ final class OtlpMetricsTest {
     }
 
     private static Measurement one(String metrics) {
-        Received received = read(metrics);
+        ParsedExport received = read(metrics);
         assertThat(received.reasons()).isEmpty();
         assertThat(received.batches).hasSize(1);
         assertThat(received.batches.get(0).source().instance()).isEqualTo("i1");
@@ -77,7 +77,7 @@ final class OtlpMetricsTest {
         assertThat(one("{\"name\":\"a\",\"sum\":{\"aggregationTemporality\":2," + points + "}}")
                         .value())
                 .isEqualTo(Measurement.Gauge.of(2.5));
-        Received unusable = read("{\"name\":\"a\",\"sum\":{\"aggregationTemporality\":1," + points + "}},"
+        ParsedExport unusable = read("{\"name\":\"a\",\"sum\":{\"aggregationTemporality\":1," + points + "}},"
                 + "{\"name\":\"b\",\"sum\":{\"isMonotonic\":true," + points + "}}");
         assertThat(unusable.refused()).isEqualTo(2);
         assertThat(unusable.reasons()).contains("a: changes of a level").contains("b: no temporality");
@@ -143,7 +143,7 @@ final class OtlpMetricsTest {
 
     @Test
     void resourceOfAnotherApplication_isRefusedBeforeItIsTaken() {
-        Received foreign = read("billing", "{\"name\":\"q\",\"gauge\":{\"dataPoints\":[{\"asInt\":1}]}}");
+        ParsedExport foreign = read("billing", "{\"name\":\"q\",\"gauge\":{\"dataPoints\":[{\"asInt\":1}]}}");
         assertThat(foreign.batches).isEmpty();
         assertThat(foreign.isForeign()).isTrue();
         assertThat(foreign.reasons()).contains("prod/billing");
@@ -192,7 +192,7 @@ final class OtlpMetricsTest {
             assertThatThrownBy(() -> new ExportMemory(1 << 20, second).countJson(body))
                     .hasMessageContaining("memory for requests");
         }
-        first.retainOnly(new Received());
+        first.retainOnly(new ParsedExport());
         assertThat(share.used()).isZero();
     }
 

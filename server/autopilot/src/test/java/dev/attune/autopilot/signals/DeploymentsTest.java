@@ -14,7 +14,7 @@ final class DeploymentsTest {
     void forgottenInstance_isNoDeploymentWhenItReportsAgain() {
         Deployments few = new Deployments(0);
         for (int i = 0; i < 6; i++) {
-            few.heard("otlp", "i" + i % 2, "v" + i % 2, i < 2 ? 0 : 100_000);
+            few.recordVersion("otlp", "i" + i % 2, "v" + i % 2, i < 2 ? 0 : 100_000);
             few.shrinkTo(0);
         }
 
@@ -23,35 +23,35 @@ final class DeploymentsTest {
 
     @Test
     void versionsHeardAtFirst_areNoDeployments() {
-        deployments.heard("sdk", "i1", "1", NOW);
-        deployments.heard("sdk", "i2", "2", NOW + 59_999);
+        deployments.recordVersion("sdk", "i1", "1", NOW);
+        deployments.recordVersion("sdk", "i2", "2", NOW + 59_999);
 
         assertThat(deployments.since(0)).isEmpty();
     }
 
     @Test
     void instanceThatComesWithAnotherVersion_isOne_andOneMoreOfTheSameIsNot() {
-        deployments.heard("sdk", "i1", "1", NOW);
-        deployments.heard("sdk", "i2", "1", WARM);
+        deployments.recordVersion("sdk", "i1", "1", NOW);
+        deployments.recordVersion("sdk", "i2", "1", WARM);
         assertThat(deployments.since(0)).isEmpty();
 
-        deployments.heard("sdk", "i1", "2", WARM + 1);
+        deployments.recordVersion("sdk", "i1", "2", WARM + 1);
         assertThat(deployments.since(0)).contains("i1 went from version 1 to 2");
         assertThat(deployments.since(WARM + 2)).isEmpty();
         assertThat(deployments.newest())
                 .containsExactly(new Deployments.Deployment("i1 went from version 1 to 2", WARM + 1));
 
-        deployments.heard("sdk", "i3", "3", WARM + 2);
-        deployments.heard("sdk", "i4", "3", WARM + 3);
+        deployments.recordVersion("sdk", "i3", "3", WARM + 2);
+        deployments.recordVersion("sdk", "i4", "3", WARM + 3);
         assertThat(deployments.since(WARM + 2)).contains("i3 came with version 3");
         assertThat(deployments.since(WARM + 3)).isEmpty();
     }
 
     @Test
     void whoNamesNoVersion_saysNothing() {
-        deployments.heard("sdk", "i1", "1", NOW);
-        deployments.heard("sdk", "i1", "", WARM);
-        deployments.heard("sdk", "", "2", WARM);
+        deployments.recordVersion("sdk", "i1", "1", NOW);
+        deployments.recordVersion("sdk", "i1", "", WARM);
+        deployments.recordVersion("sdk", "", "2", WARM);
 
         assertThat(deployments.since(0)).isEmpty();
     }
@@ -59,8 +59,8 @@ final class DeploymentsTest {
     @Test
     void oneInstanceByTwoWays_mayNameItsVersionTwice() {
         for (int i = 0; i < 3; i++) {
-            deployments.heard("sdk", "i1", "1", WARM + i);
-            deployments.heard("otlp", "i1", "1.0-SNAPSHOT", WARM + i);
+            deployments.recordVersion("sdk", "i1", "1", WARM + i);
+            deployments.recordVersion("otlp", "i1", "1.0-SNAPSHOT", WARM + i);
         }
 
         assertThat(deployments.since(0)).isEmpty();
@@ -68,7 +68,7 @@ final class DeploymentsTest {
 
     @Test
     void whatAPipelineTold_isOneAtOnce() {
-        deployments.told("2.1", NOW);
+        deployments.recordDeployment("2.1", NOW);
 
         assertThat(deployments.since(NOW)).contains("version 2.1 is deployed");
     }

@@ -108,7 +108,7 @@ class SignalMemoryTest {
                         .join();
             SettingsFollower follower = new SettingsFollower(new KeyspaceClient(keyspace), store, Runnable::run);
 
-            follower.look();
+            follower.reload();
 
             await().until(() -> !follower.settings().isEmpty());
             assertThat(follower.settings().keySet())
@@ -173,7 +173,7 @@ class SignalMemoryTest {
                 scope, new FleetView<>(List.of(new InstanceDirectory.Part<>("n1", senders)), Map.of(), Set.of(), 0));
 
         assertThat(share.used()).isBetween(50_000L, 100_000L);
-        assertThat(roster.inForce(scope, "i7")).isEqualTo(releases);
+        assertThat(roster.appliedReleases(scope, "i7")).isEqualTo(releases);
         assertThat(roster.labelled(scope, "metrics")).hasSize(100);
         roster.replace(scope, new FleetView<>(List.of(), Map.of(), Set.of(), 0));
         assertThat(share.used()).isZero();

@@ -77,7 +77,7 @@ class ComparisonGroupsTest {
         StageWatch watch =
                 new StageWatch(SignalStoreFixture.create(System::nanoTime), List.of(), new RolloutTimes(Steps.DEFAULT));
 
-        var finding = watch.look(new Rollout(inStage(0), 1, new TreeMap<>()), 1_700_000_000_000L);
+        var finding = watch.check(new Rollout(inStage(0), 1, new TreeMap<>()), 1_700_000_000_000L);
 
         assertThat(finding.orElseThrow().verdict().judgement()).isEqualTo(VerdictRecord.Judgement.UNDECIDED);
     }
@@ -92,12 +92,12 @@ class ComparisonGroupsTest {
         Rollout rollout = new Rollout(inStage(1), 1, new TreeMap<>(targets));
         long now = 1_700_000_000_000L;
 
-        assertThat(watch.look(rollout, now).orElseThrow().verdict().reason())
+        assertThat(watch.check(rollout, now).orElseThrow().verdict().reason())
                 .contains("inconclusive", "more than 10 seconds");
         long spent = nanos.get();
-        assertThat(watch.look(rollout, now + 50_000)).isPresent();
+        assertThat(watch.check(rollout, now + 50_000)).isPresent();
         assertThat(nanos).hasValue(spent);
-        assertThat(watch.look(rollout, now + 60_000)).isPresent();
+        assertThat(watch.check(rollout, now + 60_000)).isPresent();
         assertThat(nanos).hasValueGreaterThan(spent);
     }
 }

@@ -28,16 +28,16 @@ public final class OverrideRoutes implements Routes {
     private static final String PINS = "/api/v1/envs/{env}/apps/{app}/tune/pins";
     private static final String PIN = PINS + "/{key*}";
 
-    private final OverrideService holds;
+    private final OverrideService overrides;
 
-    public OverrideRoutes(OverrideService holds) {
-        this.holds = holds;
+    public OverrideRoutes(OverrideService overrides) {
+        this.overrides = overrides;
     }
 
     @Override
     public void mount(RouteTable table) {
         table.add(Route.get(CLUSTER, Permission.READ, "listKillSwitches", request -> {
-                    Map<String, ManualOverride> set = holds.killSwitches(request.principal());
+                    Map<String, ManualOverride> set = overrides.killSwitches(request.principal());
                     return Reply.json(200, new KillSwitchList(TuneJson.holds(set)));
                 })
                 .returns(200, KillSwitchList.class)
@@ -88,7 +88,7 @@ public final class OverrideRoutes implements Routes {
     }
 
     private Reply off(Request request) {
-        ManualOverride hold = holds.switchOff(
+        ManualOverride hold = overrides.switchOff(
                 request.principal(),
                 place(request, "env"),
                 place(request, "app"),
@@ -98,7 +98,7 @@ public final class OverrideRoutes implements Routes {
     }
 
     private Reply on(Request request) {
-        holds.switchOn(request.principal(), place(request, "env"), place(request, "app"));
+        overrides.switchOn(request.principal(), place(request, "env"), place(request, "app"));
         return Reply.empty(204);
     }
 
@@ -108,12 +108,13 @@ public final class OverrideRoutes implements Routes {
     }
 
     private Reply pins(Request request) {
-        Map<String, ManualOverride> set = holds.pins(request.principal(), place(request, "env"), place(request, "app"));
+        Map<String, ManualOverride> set =
+                overrides.pins(request.principal(), place(request, "env"), place(request, "app"));
         return Reply.json(200, new PinList(TuneJson.holds(set)));
     }
 
     private Reply pin(Request request) {
-        OverrideService.Pinned pinned = holds.pin(
+        OverrideService.Pinned pinned = overrides.pin(
                 request.principal(),
                 file(request),
                 request.path("key"),
@@ -124,7 +125,7 @@ public final class OverrideRoutes implements Routes {
     }
 
     private Reply unpin(Request request) {
-        holds.unpin(request.principal(), place(request, "env"), place(request, "app"), request.path("key"));
+        overrides.unpin(request.principal(), place(request, "env"), place(request, "app"), request.path("key"));
         return Reply.empty(204);
     }
 

@@ -157,7 +157,7 @@ final class TuneJson {
     static DecisionExplanation explained(PolicyId id, PolicyQueryService.Shown shown, @Nullable Boolean replays) {
         DecisionEntry entry = shown.entry();
         DecisionInfo info = decision(id, shown);
-        if (ClimbDecision.isOne(entry.recordBytes())) {
+        if (ClimbDecision.isClimbRecord(entry.recordBytes())) {
             ClimbDecision climb = ClimbDecision.read(entry.recordBytes());
             return new DecisionExplanation(
                     info, entry.term(), replays, entry.record(), toReasoning(climb), toInputs(climb), null);

@@ -52,22 +52,22 @@ public final class TuneRoutes implements Routes {
 
     private final PolicyQueryService views;
     private final DecisionService decisions;
-    private final OverrideService holds;
-    private final BacktestService lab;
+    private final OverrideService overrides;
+    private final BacktestService backtests;
     private final KeyTimelineService timeline;
     private final Clock clock;
 
     public TuneRoutes(
             PolicyQueryService views,
             DecisionService decisions,
-            OverrideService holds,
-            BacktestService lab,
+            OverrideService overrides,
+            BacktestService backtests,
             KeyTimelineService timeline,
             Clock clock) {
         this.views = views;
         this.decisions = decisions;
-        this.holds = holds;
-        this.lab = lab;
+        this.overrides = overrides;
+        this.backtests = backtests;
         this.timeline = timeline;
         this.clock = clock;
     }
@@ -128,7 +128,7 @@ public final class TuneRoutes implements Routes {
                 .returns(200, OverrideInfo.class)
                 .summary("Holds a policy."));
         table.add(Route.post(POLICY + "/resume", Permission.PUBLISH, "resumePolicy", request -> {
-                    holds.resume(request.principal(), policy(request));
+                    overrides.resume(request.principal(), policy(request));
                     return Reply.empty(204);
                 })
                 .needs(Verb.RELEASE)
@@ -136,7 +136,7 @@ public final class TuneRoutes implements Routes {
                 .summary("Lets a policy go on, and trusts it again when it was tripped."));
         table.add(
                 Route.post(POLICY + "/profile", Permission.PUBLISH, "profilePolicy", request -> {
-                            BacktestService.Profiled profile = lab.profile(
+                            BacktestService.Profiled profile = backtests.profile(
                                     request.principal(),
                                     policy(request),
                                     ProfileRequestReader.read(request, clock.millis()));
@@ -248,8 +248,8 @@ public final class TuneRoutes implements Routes {
     }
 
     private Reply pause(Request request) {
-        ManualOverride hold =
-                holds.pause(request.principal(), policy(request), request.queryLong("seconds", 0), message(request));
+        ManualOverride hold = overrides.pause(
+                request.principal(), policy(request), request.queryLong("seconds", 0), message(request));
         return Reply.json(200, TuneJson.hold(hold));
     }
 
@@ -258,7 +258,7 @@ public final class TuneRoutes implements Routes {
         String text = Documents.decode(request.body());
         Coordinate file = file(request, "backtest" + PolicyTexts.SUFFIX);
         RequestMemory.announce((long) text.length() * COMPILED_WEIGHT);
-        List<BacktestService.Tried> tried = lab.backtest(request.principal(), file, text, seconds * 1_000);
+        List<BacktestService.Tried> tried = backtests.backtest(request.principal(), file, text, seconds * 1_000);
         return Reply.json(
                 200, new BacktestResponse(tried.stream().map(TuneJson::tried).toList()));
     }

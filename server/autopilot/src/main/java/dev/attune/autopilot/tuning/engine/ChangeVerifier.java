@@ -28,12 +28,12 @@ final class ChangeVerifier {
      * @param known whether every check had enough data; only then is a retained value known to be good
      */
     record Judgement(OutcomeEntry.@Nullable What what, String reason, boolean known) {
-        boolean over() {
+        boolean isFinal() {
             return what != null;
         }
     }
 
-    static Judgement judge(
+    static Judgement evaluate(
             PolicyContext at,
             PolicyState.Verifying watched,
             TargetFile file,
@@ -52,11 +52,11 @@ final class ChangeVerifier {
                 || nowMillis - watched.sinceMillis() >= LONGEST * Math.max(1, verify);
         if (!over) return new Judgement(null, "", false);
         if (verdicts.isEmpty()) return new Judgement(OutcomeEntry.What.KEPT, "the policy has no guards", true);
-        StringBuilder told = new StringBuilder();
+        StringBuilder summary = new StringBuilder();
         for (GuardVerdict each : verdicts)
-            told.append(told.isEmpty() ? "" : "; ").append(words(each));
+            summary.append(summary.isEmpty() ? "" : "; ").append(words(each));
         boolean known = verdicts.stream().noneMatch(each -> each.verdict() == Verdict.INCONCLUSIVE);
-        return new Judgement(OutcomeEntry.What.KEPT, told.toString(), known);
+        return new Judgement(OutcomeEntry.What.KEPT, summary.toString(), known);
     }
 
     private static boolean isEnforced(TuningPolicy spec, GuardVerdict verdict) {

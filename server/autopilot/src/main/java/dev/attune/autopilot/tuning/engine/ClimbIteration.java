@@ -32,8 +32,8 @@ import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.guard.GuardFacts;
 import dev.attune.tuning.policy.Action;
-import dev.attune.tuning.policy.FastReadings;
 import dev.attune.tuning.policy.GuardSpec;
+import dev.attune.tuning.policy.ImmediateChangeEvaluator;
 import dev.attune.tuning.policy.PolicyInputs;
 import dev.attune.tuning.policy.RewardShift;
 import dev.attune.tuning.policy.TrialReadings;
@@ -63,7 +63,7 @@ final class ClimbIteration {
     private final LoadedPolicy policy;
     private final PolicyState state;
     private final long now;
-    private final GuardInputs around;
+    private final GuardInputs guardInputs;
     private final ClimbWriter writer;
     private final DecisionWriter changes;
 
@@ -77,7 +77,7 @@ final class ClimbIteration {
                 .map(each -> each.climbs() ? each : each.withMemory(fresh()))
                 .orElseGet(() -> PolicyState.fresh(fresh()));
         this.at = new PolicyContext(app, policy, state);
-        this.around = new GuardInputs(services, at, now);
+        this.guardInputs = new GuardInputs(services, at, now);
         this.writer = new ClimbWriter(services, at, leadership);
         this.changes = new DecisionWriter(services, at, leadership);
     }
@@ -100,15 +100,15 @@ final class ClimbIteration {
             trial(moving, rollout(services, policy.id(), moving));
             return;
         }
-        if (!around.due()) return;
+        if (!guardInputs.due()) return;
         Optional<TargetFile> target = target();
         Optional<List<Setting>> current = target.flatMap(this::current);
         if (current.isEmpty()) return;
         PolicyState.Verifying watched = state.verifying();
         if (watched == null) {
-            rest(target.get(), current.get());
+            chooseNextTrial(target.get(), current.get());
         } else {
-            judge(watched, target.get());
+            evaluate(watched, target.get());
         }
     }
 
@@ -135,7 +135,7 @@ final class ClimbIteration {
     /** The state of a value that all instances have adopted. The shift is empty while it is being measured. */
     private record Adoption(List<GuardVerdict> verdicts, Optional<RewardShift> shift) {}
 
-    private void judge(PolicyState.Verifying watched, TargetFile target) {
+    private void evaluate(PolicyState.Verifying watched, TargetFile target) {
         Facts facts = target.facts(now, watched.sinceMillis());
         TuningPolicy spec = policy.spec();
         // The stages of a progressive rollout have checked the guards already.
@@ -145,18 +145,18 @@ final class ClimbIteration {
                     SignalQuery query =
                             new SignalQuery(store, fleet, spec.rhythm().quality(), now);
                     return new Adoption(
-                            new FastReadings(query, facts, watched.sinceMillis()).judge(guards),
+                            new ImmediateChangeEvaluator(query, facts, watched.sinceMillis()).evaluate(guards),
                             new TrialReadings(store, spec, facts, state.climb().trials())
                                     .adopted(fleet, watched.sinceMillis(), now));
                 });
         double promised = promisedGain(watched);
-        ChangeVerifier.Judgement judged = judge(watched, target, adoption, promised);
-        if (judged.over()) changes.conclude(watched, judged, target, now);
+        ChangeVerifier.Judgement judgement = evaluate(watched, target, adoption, promised);
+        if (judgement.isFinal()) changes.conclude(watched, judgement, target, now);
     }
 
-    private ChangeVerifier.Judgement judge(
+    private ChangeVerifier.Judgement evaluate(
             PolicyState.Verifying watched, TargetFile target, Adoption adoption, double promised) {
-        ChangeVerifier.Judgement byGuards = ChangeVerifier.judge(at, watched, target, adoption.verdicts(), now);
+        ChangeVerifier.Judgement byGuards = ChangeVerifier.evaluate(at, watched, target, adoption.verdicts(), now);
         if (byGuards.what() == OutcomeEntry.What.REVERTED) return byGuards;
         if (adoption.shift().isEmpty()) return new ChangeVerifier.Judgement(null, "", false);
         RewardShift shift = adoption.shift().get();
@@ -176,19 +176,19 @@ final class ClimbIteration {
         return services.reads()
                 .one(TuneKeys.decision(policy.id(), won), ReadLevel.STALE)
                 .map(each -> DecisionEntry.decode(each.value()).recordBytes())
-                .filter(ClimbDecision::isOne)
+                .filter(ClimbDecision::isClimbRecord)
                 .map(record -> ClimbDecision.read(record).tick().measured().difference())
                 .orElse(0.0);
     }
 
-    private void rest(TargetFile target, List<Setting> current) {
+    private void chooseNextTrial(TargetFile target, List<Setting> current) {
         TuningPolicy spec = policy.spec();
         Facts facts = target.facts(now, Long.MIN_VALUE);
-        String listening = around.listening();
-        int instances = at.view().following(policy.target());
+        String warmUp = guardInputs.describeWarmUp();
+        int instances = at.view().countSubscribers(policy.target());
         int share = (int) (spec.byClimb().cohort() * instances);
         int trying = Math.max(1, Math.min(share, instances / 2));
-        String spoilt = state.climb().tries() ? "its rollout is gone" : "";
+        String spoilt = state.climb().hasRunningTrial() ? "its rollout is gone" : "";
         ClimbTick tick = services.signals()
                 .ask(policy.id().environment(), policy.id().application(), (store, fleet) -> {
                     GuardFacts.Binding binding = PolicyInputs.readBinding(
@@ -196,7 +196,7 @@ final class ClimbIteration {
                     TrialReadings readings =
                             new TrialReadings(store, spec, facts, state.climb().trials());
                     Measured measured =
-                            listening.isEmpty() ? readings.resting(fleet, now) : Measured.nothing(listening);
+                            warmUp.isEmpty() ? readings.measureIncumbent(fleet, now) : Measured.nothing(warmUp);
                     return tick(
                             target,
                             current,
@@ -216,16 +216,18 @@ final class ClimbIteration {
         Map<String, ManualOverride> pins = handPins(target, current);
         PolicyState.Moving moving = state.moving();
         GuardFacts facts =
-                around.facts(pins.values().stream().findFirst(), binding, moving == null ? 0 : moving.rollout());
+                guardInputs.facts(pins.values().stream().findFirst(), binding, moving == null ? 0 : moving.rollout());
         String owner = "";
         for (int i = 0; i < current.size() && owner.isEmpty(); i++)
-            owner = around.owner(policy.spec().keys().get(i), current.get(i).text());
+            owner = guardInputs.owner(
+                    policy.spec().keys().get(i), current.get(i).text());
         return new ClimbTick(
                 now,
-                around.mode(),
+                guardInputs.mode(),
                 current,
                 at.view().acknowledged(policy.target(), target.release()),
-                facts.amid(facts.busy(), owner, facts.changesInFlight(), facts.changesInFlightCluster()),
+                facts.withConcurrentChanges(
+                        facts.busy(), owner, facts.changesInFlight(), facts.changesInFlightCluster()),
                 trial,
                 measured);
     }
@@ -245,24 +247,24 @@ final class ClimbIteration {
             boolean moved = Math.abs(left[i] - now[i])
                     >= policy.spec().climb().ranges().get(i).step();
             String key = policy.spec().keys().get(i);
-            around.handPin(target, moved).ifPresent(pin -> pins.put(key, pin));
+            guardInputs.handPin(target, moved).ifPresent(pin -> pins.put(key, pin));
         }
         return pins;
     }
 
     private void trial(PolicyState.Moving moving, @Nullable Rollout rollout) {
         boolean forbidden = !at.snapshot().killed(policy.id(), now).isEmpty()
-                || !around.pinned().isEmpty();
+                || !guardInputs.pinned().isEmpty();
         ClimbMemory memory = state.climb();
-        if (!memory.tries()) {
+        if (!memory.hasRunningTrial()) {
             writer.finish(moving, rollout, forbidden, now);
             return;
         }
         String broken = broken(moving, rollout);
         String spoilt = spoilt(moving, rollout, memory);
         boolean over = !broken.isEmpty() || !spoilt.isEmpty() || forbidden;
-        boolean mayNot = around.mode().compareTo(Mode.APPROVE) < 0;
-        if (!over && !mayNot && !around.due()) return;
+        boolean mayNot = guardInputs.mode().compareTo(Mode.APPROVE) < 0;
+        if (!over && !mayNot && !guardInputs.due()) return;
         Optional<TargetFile> target = target();
         Optional<List<Setting>> current = target.flatMap(this::current);
         // The file or the key no longer exists.
@@ -345,7 +347,8 @@ final class ClimbIteration {
     }
 
     /** Aborts the trial of a policy that was deleted or no longer uses hill climbing. */
-    static void orphaned(TuningServices services, LeaderTerm leadership, TuningSnapshot snapshot, PolicyId id) {
+    static void abortOrphanedTrial(
+            TuningServices services, LeaderTerm leadership, TuningSnapshot snapshot, PolicyId id) {
         PolicyState state = snapshot.state(id).orElseThrow();
         PolicyState.Moving moving = state.moving();
         if (moving == null) return;

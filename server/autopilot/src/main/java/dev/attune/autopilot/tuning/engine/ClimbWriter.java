@@ -66,10 +66,10 @@ final class ClimbWriter {
         try {
             tryOut(file, decision);
         } catch (RuntimeException failure) {
-            String why = DecisionLog.refusedFor(failure);
+            String why = DecisionLog.describePermanentRefusal(failure);
             if (why.isEmpty()) throw failure;
-            ClimbTick frozen = tick.knowing(
-                    tick.facts().held(tick.facts().killed(), tick.facts().pinned(), why));
+            ClimbTick frozen = tick.withFacts(tick.facts()
+                    .withOverrides(tick.facts().killed(), tick.facts().pinned(), why));
             record(climber.decide(frozen, memory), handPins);
         }
     }
@@ -83,7 +83,7 @@ final class ClimbWriter {
             log.add(transaction, entry.with(effect));
             changes.audit(transaction, "tune.try", said.key(), said.sentence());
         });
-        services.meters().decided(at.policy().id(), said);
+        services.metrics().decided(at.policy().id(), said);
     }
 
     private void record(ClimbDecision decision, Map<String, ManualOverride> handPins) {
@@ -168,7 +168,7 @@ final class ClimbWriter {
                     .verifying(new PolicyState.Verifying(now, now, moving.from(), decisions, unguarded));
         } else if (won) {
             next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now);
-            services.meters().reverted(at.policy().id());
+            services.metrics().reverted(at.policy().id());
         } else if (end.committed()) {
             // A user promoted it, so the search continues from that value.
             what = OutcomeEntry.What.OVERTAKEN;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the leader's decisions for a policy, together with their budgets, pins and approval requests. */
 final class DecisionLog {
-    private static final long ASKED_MILLIS = 1_800_000;
+    private static final long APPROVAL_TIMEOUT_MILLIS = 1_800_000;
     /** The retention of a policy's decisions: limits on their number, and the time span to cover. */
     private static final long KEPT_MAX = 2_000;
 
@@ -131,7 +131,7 @@ final class DecisionLog {
         if (over || (next.climbs() && !asks)) open = null;
         if (!asks || (open != null && open.to().equals(said.to()))) return open;
         return new PolicyState.Asked(
-                entry.number(), said.from(), said.to(), entry.atMillis() + ASKED_MILLIS, List.of());
+                entry.number(), said.from(), said.to(), entry.atMillis() + APPROVAL_TIMEOUT_MILLIS, List.of());
     }
 
     /** Charges a change of all instances to the budgets of the application and the environment. */
@@ -150,11 +150,11 @@ final class DecisionLog {
     /** Commits a transaction from {@link #begin}. */
     void write(TransactionBuilder transaction, DecisionEntry entry) {
         changes.run(transaction);
-        services.meters().decided(id, entry.said());
+        services.metrics().decided(id, entry.said());
     }
 
     /** Returns the reason if a failure is a permanent refusal of the release; empty if a retry may succeed. */
-    static String refusedFor(Throwable failure) {
+    static String describePermanentRefusal(Throwable failure) {
         Throwable cause = failure;
         if (!(cause instanceof AttuneException known)) return "";
         boolean forGood = known.code() == ErrorCode.INVALID_ARGUMENT

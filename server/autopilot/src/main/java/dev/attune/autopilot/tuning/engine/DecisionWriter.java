@@ -71,7 +71,7 @@ final class DecisionWriter {
             return decider.decide(tick, memory);
         }
 
-        DueTick around(Function<GuardFacts, GuardFacts> changed) {
+        DueTick withFacts(Function<GuardFacts, GuardFacts> changed) {
             Tick now = new Tick(
                     tick.nowMillis(),
                     tick.elapsedMillis(),
@@ -102,8 +102,8 @@ final class DecisionWriter {
         if (first.proposal().change() && refusal == null) {
             String owned = owner.apply(first);
             if (!owned.isEmpty()) {
-                DueTick other = due.around(facts ->
-                        facts.amid(facts.busy(), owned, facts.changesInFlight(), facts.changesInFlightCluster()));
+                DueTick other = due.withFacts(facts -> facts.withConcurrentChanges(
+                        facts.busy(), owned, facts.changesInFlight(), facts.changesInFlightCluster()));
                 record(other, other.decide(memory), wanted);
                 return;
             }
@@ -116,9 +116,9 @@ final class DecisionWriter {
         try {
             apply(due, first, wanted);
         } catch (RuntimeException failure) {
-            String why = DecisionLog.refusedFor(failure);
+            String why = DecisionLog.describePermanentRefusal(failure);
             if (why.isEmpty()) throw failure;
-            DueTick blocked = due.around(facts -> facts.held(facts.killed(), facts.pinned(), why));
+            DueTick blocked = due.withFacts(facts -> facts.withOverrides(facts.killed(), facts.pinned(), why));
             record(blocked, blocked.decide(memory), wanted);
         }
     }
@@ -127,8 +127,8 @@ final class DecisionWriter {
     private void abortLockIfUrgent(DueTick due, Memory memory, Function<Decision, String> owner) {
         Optional<Setting> off = at.urgentValue();
         if (off.isEmpty()) return;
-        Decision unlocked = due.around(
-                        facts -> facts.amid("", facts.owner(), facts.changesInFlight(), facts.changesInFlightCluster()))
+        Decision unlocked = due.withFacts(facts -> facts.withConcurrentChanges(
+                        "", facts.owner(), facts.changesInFlight(), facts.changesInFlightCluster()))
                 .decide(memory);
         if (!unlocked.applies()
                 || !unlocked.guards().to().sameAs(off.get())
@@ -187,7 +187,7 @@ final class DecisionWriter {
             if (!urgent) log.spend(transaction, entry.atMillis());
             changes.audit(transaction, "tune.apply", said.key(), said.sentence());
         });
-        services.meters().decided(at.policy().id(), said);
+        services.metrics().decided(at.policy().id(), said);
     }
 
     /** Adds the prediction and the result to the change that this decision has checked. Guards have their own verdict. */
@@ -227,7 +227,7 @@ final class DecisionWriter {
     }
 
     /** Ends the verification of a change that all instances have, by keeping it or rolling it back. */
-    void conclude(PolicyState.Verifying watched, ChangeVerifier.Judgement judged, TargetFile file, long now) {
+    void conclude(PolicyState.Verifying watched, ChangeVerifier.Judgement judgement, TargetFile file, long now) {
         String key = at.key();
         String value = file.setting(key).orElseThrow().text();
         PolicyState next = at.state().verifying(null);
@@ -239,13 +239,13 @@ final class DecisionWriter {
                     next);
             return;
         }
-        if (judged.what() == OutcomeEntry.What.KEPT) {
+        if (judgement.what() == OutcomeEntry.What.KEPT) {
             // Without guards there is no verdict to report.
             end(
                     watched.unguarded() ? List.of() : watched.decisions(),
                     OutcomeEntry.What.KEPT,
-                    "Kept: " + judged.reason() + ".",
-                    judged.known() ? next.withLastGood(value) : next);
+                    "Kept: " + judgement.reason() + ".",
+                    judgement.known() ? next.withLastGood(value) : next);
             return;
         }
         PolicyId id = at.policy().id();
@@ -254,10 +254,10 @@ final class DecisionWriter {
         // A kill switch or a pin also prevents a rollback. A rollout that locks the file ends soon.
         if (forbidden || at.view().lockedBy(file.file()) != 0) return;
         String sentence = id.name() + " takes " + key + " back from " + value + " to " + watched.before() + ", as "
-                + judged.reason() + ".";
+                + judgement.reason() + ".";
         changes.revert(
                 new KeyChange(watched.decisions(), file, key, value, watched.before(), sentence), at.notInEffect());
-        services.meters().reverted(id);
+        services.metrics().reverted(id);
     }
 
     /** Records the outcome of a change's rollout, if that has ended. */
@@ -281,7 +281,7 @@ final class DecisionWriter {
             if (shown == null || shown.known()) next = next.withLastGood(moving.to());
         } else {
             next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now);
-            services.meters().reverted(at.policy().id());
+            services.metrics().reverted(at.policy().id());
         }
         String sentence = "Rollout " + moving.rollout() + " ended: " + end.words()
                 + (shown == null ? "" : "; " + shown.words()) + ".";

@@ -64,7 +64,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     }
 
     /** Returns why the leader has not collected enough metrics yet; empty if it has. */
-    String listening() {
+    String describeWarmUp() {
         long ready = services.signals().sinceMillis();
         if (ready == Long.MAX_VALUE) return "this node stores no metrics";
         long warm = ready + at.policy().spec().warmUpMillis();
@@ -96,9 +96,13 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
         }
         boolean full = inEnvironment >= view.rules().tuning().changesInProgress();
         return GuardFacts.none(nowMillis)
-                .held(snapshot.killed(policy.id(), nowMillis), pinned, frozen)
+                .withOverrides(snapshot.killed(policy.id(), nowMillis), pinned, frozen)
                 .binding(binding)
-                .amid(view.describeLock(policy.target(), rollout), "", inFlight, full ? GuardFacts.ENVIRONMENT_FULL : 0)
+                .withConcurrentChanges(
+                        view.describeLock(policy.target(), rollout),
+                        "",
+                        inFlight,
+                        full ? GuardFacts.ENVIRONMENT_FULL : 0)
                 .budgets(at.applicationBudget(nowMillis), at.environmentBudget(nowMillis));
     }
 
@@ -130,7 +134,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
         }
         ValueRange.Relief relief =
                 policy.spec().action().range().map(ValueRange::relief).orElse(ValueRange.Relief.NONE);
-        return claim(policy, wish).against(others, relief);
+        return claim(policy, wish).findConflict(others, relief);
     }
 
     private static Claim claim(LoadedPolicy of, String wish) {

@@ -35,7 +35,7 @@ final class HoldOut {
      * @param urgent whether the change is urgent, in which case all instances get it at once
      */
     static boolean applies(LoadedPolicy policy, AppView view, boolean urgent) {
-        return asked(policy) && !urgent && view.following(policy.target()) >= INSTANCES_MIN;
+        return asked(policy) && !urgent && view.countSubscribers(policy.target()) >= INSTANCES_MIN;
     }
 
     /** Returns whether the policy configures a holdout. */
@@ -45,7 +45,7 @@ final class HoldOut {
     }
 
     static Strategy.Progressive strategy(LoadedPolicy policy, AppView view) {
-        int instances = view.following(policy.target());
+        int instances = view.countSubscribers(policy.target());
         int kept = Math.max(KEPT_MIN, (int) StrictMath.ceil(KEPT_SHARE * instances));
         int share = BASIS_POINTS * (instances - kept) / instances;
         Stage stage = new Stage(0, share, policy.spec().action().holdoutMillis(), false);

@@ -14,7 +14,7 @@ import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.Tick;
 import dev.attune.tuning.expression.Facts;
-import dev.attune.tuning.policy.FastReadings;
+import dev.attune.tuning.policy.ImmediateChangeEvaluator;
 import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.PolicyInputs;
 import dev.attune.tuning.policy.TuningPolicy;
@@ -37,7 +37,7 @@ final class PolicyIteration {
     private final PolicyContext at;
     private final LoadedPolicy policy;
     private final long now;
-    private final GuardInputs around;
+    private final GuardInputs guardInputs;
     private final RecentCanaries canaries;
 
     PolicyIteration(
@@ -57,7 +57,7 @@ final class PolicyIteration {
                 .map(each -> each.withoutClimb(perHour, now))
                 .orElseGet(() -> PolicyState.fresh(Memory.start(perHour, now)));
         this.at = new PolicyContext(app, policy, state);
-        this.around = new GuardInputs(services, at, now);
+        this.guardInputs = new GuardInputs(services, at, now);
     }
 
     void run() {
@@ -67,7 +67,7 @@ final class PolicyIteration {
             writer.settle(moving, now);
             return;
         }
-        if (!around.due()) return;
+        if (!guardInputs.due()) return;
         Optional<TargetFile> found = TargetFile.find(services.cachedPolicies(), at.view(), policy.target());
         Optional<Setting> current = found.flatMap(file -> file.setting(policy.key()));
         if (current.isEmpty()) return;
@@ -80,12 +80,12 @@ final class PolicyIteration {
             // The policy cannot be evaluated. Its status shows the reason.
             return;
         }
-        Seen seen = look(file);
+        Seen seen = queryMetrics(file);
         PolicyState.Verifying watched = at.state().verifying();
         if (watched != null) {
-            ChangeVerifier.Judgement judged = ChangeVerifier.judge(at, watched, file, seen.verdicts, now);
-            if (judged.over()) {
-                writer.conclude(watched, judged, file, now);
+            ChangeVerifier.Judgement judgement = ChangeVerifier.evaluate(at, watched, file, seen.verdicts, now);
+            if (judgement.isFinal()) {
+                writer.conclude(watched, judgement, file, now);
                 return;
             }
         }
@@ -96,24 +96,26 @@ final class PolicyIteration {
         Tick tick = tick(file, current.get(), inputs);
         writer.decide(
                 new DecisionWriter.DueTick(decider, model, file, tick, handPin(file, current.get())),
-                decision -> around.owner(policy.key(), decision.guards().to().text()));
+                decision ->
+                        guardInputs.owner(policy.key(), decision.guards().to().text()));
     }
 
     /** The results of this iteration's metric queries. */
     private record Seen(PolicyInputs inputs, List<GuardVerdict> verdicts) {}
 
-    private Seen look(TargetFile target) {
+    private Seen queryMetrics(TargetFile target) {
         TuningPolicy spec = policy.spec();
         PolicyState.Verifying watched = at.state().verifying();
         long changedAt = watched == null ? Long.MIN_VALUE : watched.sinceMillis();
         Facts facts = target.facts(now, changedAt);
-        String listening = around.listening();
+        String warmUp = guardInputs.describeWarmUp();
         return services.signals().ask(policy.id().environment(), policy.id().application(), (store, fleet) -> {
             SignalQuery query = new SignalQuery(store, fleet, spec.rhythm().quality(), now);
             PolicyInputs inputs = PolicyInputs.read(spec, withoutCanaries(query), facts);
-            if (!listening.isEmpty()) inputs = inputs.withheld(listening);
-            List<GuardVerdict> verdicts =
-                    watched == null ? List.of() : new FastReadings(query, facts, changedAt).judge(spec.guards());
+            if (!warmUp.isEmpty()) inputs = inputs.withAllMissing(warmUp);
+            List<GuardVerdict> verdicts = watched == null
+                    ? List.of()
+                    : new ImmediateChangeEvaluator(query, facts, changedAt).evaluate(spec.guards());
             return new Seen(inputs, verdicts);
         });
     }
@@ -135,17 +137,17 @@ final class PolicyIteration {
         return new Tick(
                 now,
                 elapsed,
-                around.forValue(current).mode(),
+                guardInputs.forValue(current).mode(),
                 current,
                 Setting.of(good),
                 at.urgentValue().isPresent() ? 1 : at.view().acknowledged(policy.target(), target.release()),
                 inputs.signals(),
-                around.forValue(current).facts(handPin(target, current), inputs.binding(), 0));
+                guardInputs.forValue(current).facts(handPin(target, current), inputs.binding(), 0));
     }
 
     private Optional<ManualOverride> handPin(TargetFile target, Setting current) {
         String expected = at.state().expected();
         boolean moved = !expected.isEmpty() && !expected.equals(current.text());
-        return around.handPin(target, moved && at.urgentValue().isEmpty());
+        return guardInputs.handPin(target, moved && at.urgentValue().isEmpty());
     }
 }

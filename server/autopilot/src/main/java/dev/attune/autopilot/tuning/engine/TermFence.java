@@ -35,7 +35,7 @@ final class TermFence {
      *
      * @param term the term in which this node is the leader
      */
-    Optional<Compare> hold(TuningSnapshot snapshot, long term, long nowMillis) {
+    Optional<Compare> acquire(TuningSnapshot snapshot, long term, long nowMillis) {
         long written = snapshot.find(TuneKeys.TERM)
                 .map(each -> new Decoder(each.value()).varint())
                 .orElse(-1L);

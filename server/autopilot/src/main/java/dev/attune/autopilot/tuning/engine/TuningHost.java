@@ -53,16 +53,16 @@ public final class TuningHost {
     }
 
     /** Runs one iteration. Blocks. Must not be called concurrently. */
-    public void turn() {
+    public void runIteration() {
         LogStatus now = status.get();
         if (!now.isLeader()) {
-            services.meters().observe(Map.of(), services.clock().millis());
+            services.metrics().observe(Map.of(), services.clock().millis());
             return;
         }
         TuningSnapshot snapshot = TuningSnapshot.read(services.reads(), ReadLevel.STALE);
         if (snapshot.sources().isEmpty()) return;
         Optional<Compare> held =
-                fence.hold(snapshot, now.term(), services.clock().millis());
+                fence.acquire(snapshot, now.term(), services.clock().millis());
         if (held.isEmpty()) return;
         applications(snapshot, new LeaderTerm(held.get(), now.term(), fence.sinceMillis()));
     }
@@ -88,7 +88,7 @@ public final class TuningHost {
             } catch (RuntimeException failure) {
                 logFailure(each.get(0).application(), failure);
             }
-        services.meters().observe(running, services.clock().millis());
+        services.metrics().observe(running, services.clock().millis());
     }
 
     private void application(LeaderTerm leadership, AppPolicies app) {
@@ -132,7 +132,7 @@ public final class TuningHost {
             if (!here || moving == null || moving.trial() == null) continue;
             if (app.find(id.name()).filter(LoadedPolicy::climbs).isPresent()) continue;
             try {
-                ClimbIteration.orphaned(services, leadership, app.snapshot(), id);
+                ClimbIteration.abortOrphanedTrial(services, leadership, app.snapshot(), id);
             } catch (RuntimeException failure) {
                 logFailure(id.toString(), failure);
             }

@@ -23,5 +23,5 @@ public record TuningServices(
         Audit audit,
         PolicySignals signals,
         PolicyCache cachedPolicies,
-        TuningMetrics meters,
+        TuningMetrics metrics,
         Clock clock) {}

@@ -92,7 +92,7 @@ public final class DecisionService {
         RecordedDecision recorded = RecordedDecision.read(entry.recordBytes());
         requireSame(at.policy(), recorded.version());
         Decider decider = at.policy().decider(entry.source().model());
-        Memory memory = decider.agreed(recorded, at.state().remembered(), now());
+        Memory memory = decider.afterApproval(recorded, at.state().remembered(), now());
         return changes.apply(change, recorded.proposal().urgent(), at.state().withMemory(memory), record);
     }
 

@@ -121,7 +121,7 @@ public final class OverrideService {
         TransactionBuilder transaction = new TransactionBuilder()
                 .put(key, hold.encode())
                 .write(services.audit()
-                        .record(hold.by(), "tune.switch-off", TuneKeys.placeOfSwitch(key), hold.words()));
+                        .record(hold.by(), "tune.switch-off", TuneKeys.scopeOfSwitch(key), hold.words()));
         done(transaction);
         return hold;
     }
@@ -132,7 +132,7 @@ public final class OverrideService {
         Bytes key = TuneKeys.killSwitch(environment, application);
         TransactionBuilder transaction = new TransactionBuilder()
                 .write(Operation.Delete.of(key))
-                .write(services.audit().record(caller.name(), "tune.switch-on", TuneKeys.placeOfSwitch(key), ""));
+                .write(services.audit().record(caller.name(), "tune.switch-on", TuneKeys.scopeOfSwitch(key), ""));
         done(transaction);
     }
 
@@ -153,7 +153,7 @@ public final class OverrideService {
         caller.require(Permission.READ);
         List<KeyValue> found = services.reads().range(TuneKeys.killSwitches(), ReadLevel.LINEARIZABLE);
         Map<String, ManualOverride> set = new TreeMap<>();
-        found.forEach(each -> set.put(TuneKeys.placeOfSwitch(each.key()), ManualOverride.decode(each.value())));
+        found.forEach(each -> set.put(TuneKeys.scopeOfSwitch(each.key()), ManualOverride.decode(each.value())));
         return set;
     }
 

@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PolicyQueryService {
     /** The maximum number of decisions that one request scans. */
-    static final int LOOKED_AT_MAX = 2_000;
+    static final int SCANNED_MAX = 2_000;
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][0-9.]*");
     private static final int PAGE = 200;
@@ -100,7 +100,7 @@ public final class PolicyQueryService {
                                 .collect(Collectors.toSet()));
                 apps.add(app);
             }
-        return apps.stream().map(each -> each.seenBy(caller)).toList();
+        return apps.stream().map(each -> each.visibleTo(caller)).toList();
     }
 
     /** Returns one policy. Fails with {@code NOT_FOUND}. */
@@ -218,9 +218,9 @@ public final class PolicyQueryService {
                 NUMBER.matcher(said.sentence()).replaceAll(""));
     }
 
-    private List<Shown> page(PolicyId id, long end, int limit, boolean quiet, List<Shown> so, int looked) {
+    private List<Shown> page(PolicyId id, long end, int limit, boolean quiet, List<Shown> so, int scanned) {
         long newest = newest(id, end);
-        if (newest == 0 || so.size() >= limit || looked >= LOOKED_AT_MAX) return so;
+        if (newest == 0 || so.size() >= limit || scanned >= SCANNED_MAX) return so;
         long from = Math.max(1, newest - PAGE + 1);
         List<KeyValue> found = readDecisions(TuneKeys.decisions(id, from, newest + 1), so);
         Map<Long, List<OutcomeEntry>> all = outcomes(id, from, newest + 1);
@@ -231,7 +231,7 @@ public final class PolicyQueryService {
             boolean wanted = quiet || !QUIET.contains(entry.said().outcome());
             if (wanted && so.size() < limit) so.add(new Shown(entry, all.getOrDefault(entry.number(), List.of())));
         }
-        return page(id, from, limit, quiet, so, looked + PAGE);
+        return page(id, from, limit, quiet, so, scanned + PAGE);
     }
 
     /** Returns the number of the newest decision below {@code end}; 0 for none. */

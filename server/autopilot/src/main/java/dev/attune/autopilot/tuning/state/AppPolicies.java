@@ -72,7 +72,7 @@ public record AppPolicies(
     /**
      * Returns only the policies whose file and keys the caller may read. Problems require read access to every file.
      */
-    public AppPolicies seenBy(Principal caller) {
+    public AppPolicies visibleTo(Principal caller) {
         List<LoadedPolicy> seen = tuning.stream()
                 .filter(each -> caller.rights().allows(Verb.READ, each.file())
                         && caller.rights().allows(Verb.READ, each.target()))

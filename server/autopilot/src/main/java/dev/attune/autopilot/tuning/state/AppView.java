@@ -114,7 +114,7 @@ public record AppView(
     }
 
     /** Returns how many instances subscribe to the file. */
-    public int following(Coordinate file) {
+    public int countSubscribers(Coordinate file) {
         return unknown
                 + (int) instances.stream().filter(each -> follows(each, file)).count();
     }
@@ -150,8 +150,8 @@ public record AppView(
                     })
                     .ifPresent(reports::add);
         }
-        if (reports.size() * 2 <= following(file)) return "";
-        return reports.size() + " of " + following(file) + " instances do not apply " + key + " ("
+        if (reports.size() * 2 <= countSubscribers(file)) return "";
+        return reports.size() + " of " + countSubscribers(file) + " instances do not apply " + key + " ("
                 + reports.get(0).effect().label() + ")";
     }
 

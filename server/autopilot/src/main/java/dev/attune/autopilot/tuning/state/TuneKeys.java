@@ -54,7 +54,7 @@ public final class TuneKeys {
     }
 
     /** Returns the scope of a kill switch, for display. */
-    public static String placeOfSwitch(Bytes key) {
+    public static String scopeOfSwitch(Bytes key) {
         String path = key.toUtf8().substring(1 + SWITCH.length());
         return path.isEmpty() ? "cluster" : path.substring(1);
     }
@@ -101,7 +101,7 @@ public final class TuneKeys {
     }
 
     /** Returns the policy that a state key belongs to. */
-    static PolicyId ofState(Bytes key) {
+    static PolicyId policyOfState(Bytes key) {
         String[] parts = key.toUtf8().substring(1 + STATE.length()).split("/", -1);
         return new PolicyId(parts[0], parts[1], parts[2]);
     }

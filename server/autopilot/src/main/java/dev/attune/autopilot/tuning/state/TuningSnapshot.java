@@ -89,7 +89,7 @@ public final class TuningSnapshot {
         for (Bytes key : switches(policy)) {
             Optional<ManualOverride> set = hold(key, nowMillis);
             if (set.isPresent())
-                return TuneKeys.placeOfSwitch(key) + ", " + set.get().words();
+                return TuneKeys.scopeOfSwitch(key) + ", " + set.get().words();
         }
         return hold(TuneKeys.pause(policy), nowMillis)
                 .map(each -> "policy, " + each.words())
@@ -142,7 +142,8 @@ public final class TuningSnapshot {
     private Map<PolicyId, PolicyState> decodeStates() {
         Map<PolicyId, PolicyState> states = new TreeMap<>();
         found.forEach((key, each) -> {
-            if (TuneKeys.states().contains(key)) states.put(TuneKeys.ofState(key), PolicyState.decode(each.value()));
+            if (TuneKeys.states().contains(key))
+                states.put(TuneKeys.policyOfState(key), PolicyState.decode(each.value()));
         });
         return states;
     }

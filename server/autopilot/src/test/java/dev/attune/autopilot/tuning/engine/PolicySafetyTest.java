@@ -148,7 +148,7 @@ class PolicySafetyTest {
 
     private String metrics() {
         MetricsText out = new MetricsText();
-        bed.services.meters().writeTo(out);
+        bed.services.metrics().writeTo(out);
         return out.toString();
     }
 

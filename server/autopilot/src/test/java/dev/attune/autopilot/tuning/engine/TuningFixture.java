@@ -242,7 +242,7 @@ final class TuningFixture implements AutoCloseable {
                 world.run();
                 signals.measure();
             }
-            host.turn();
+            host.runIteration();
             world.run();
         }
     }

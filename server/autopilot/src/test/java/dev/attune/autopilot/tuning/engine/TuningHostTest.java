@@ -179,8 +179,8 @@ class TuningHostTest {
         bed.signals.since(bed.millis.get());
 
         bed.steps(host, 6);
-        host.turn();
-        host.turn();
+        host.runIteration();
+        host.runIteration();
 
         List<DecisionEntry> all = bed.decisions(TuningFixture.QUEUE);
         assertThat(all).extracting(DecisionEntry::number).containsExactly(1L, 2L, 3L, 4L, 5L);
@@ -233,8 +233,8 @@ class TuningHostTest {
         policy(TuningFixture.POLICY);
         TuningHost next = bed.host(2);
         bed.steps(host, 3);
-        next.turn();
-        next.turn();
+        next.runIteration();
+        next.runIteration();
         long decided = bed.state(TuningFixture.QUEUE).number();
 
         bed.steps(host, 3);
@@ -303,7 +303,7 @@ class TuningHostTest {
         assertThat(shown.outcomes().get(0).what()).isEqualTo(OutcomeEntry.What.REVERTED);
         assertThat(shown.outcomes().get(0).sentence())
                 .contains("takes queue.size back from 128 to 256", "errors, past the absolute limit");
-        assertThat(bed.services.meters().reverts()).isEqualTo(1);
+        assertThat(bed.services.metrics().reverts()).isEqualTo(1);
     }
 
     private DecisionEntry firstChange() {
@@ -595,7 +595,7 @@ class TuningHostTest {
         policy(TuningFixture.POLICY.replace("tick: 10s", "tick: 6h").replace("avg(heap, 30s)", "avg(heap, 20s)"));
         for (int i = 0; i < 130; i++) {
             bed.millis.addAndGet(6 * 3_600_000L);
-            host.turn();
+            host.runIteration();
         }
 
         assertThat(bed.decisions(TuningFixture.QUEUE)).hasSize(100);

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** A change that all have at once, judged by counts. */
-class FastReadingsTest {
+class ImmediateChangeEvaluatorTest {
     private static final long CHANGED = 1_700_000_400_000L;
     private static final Facts FACTS = Facts.changedAt(CHANGED);
     private static final List<GuardSpec> LIMITED = new PolicyReader(new Language())
@@ -54,7 +54,10 @@ class FastReadingsTest {
                         new Sample.Increase(SeriesId.of("failed_total", instance), at, at < CHANGED ? 2 : failing));
             }
         SignalQuery query = new SignalQuery(store, new ConnectedInstances(all), Quality.DEFAULT, CHANGED + 60_000);
-        return new FastReadings(query, FACTS, CHANGED).judge(LIMITED).get(0).verdict();
+        return new ImmediateChangeEvaluator(query, FACTS, CHANGED)
+                .evaluate(LIMITED)
+                .get(0)
+                .verdict();
     }
 
     private static void offer(SignalStore store, Sample sample) {

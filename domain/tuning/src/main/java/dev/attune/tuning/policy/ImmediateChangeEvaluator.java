@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param facts the inputs of expressions other than metrics
  * @param changedAtMillis when the instances applied the new value
  */
-public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis) {
+public record ImmediateChangeEvaluator(SignalQuery query, Facts facts, long changedAtMillis) {
     private static final int STEPS_PER_POINT = 6;
     private static final int POINTS_BEFORE = 60;
     private static final int POINTS_AFTER_MAX = 120;
@@ -35,28 +35,28 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
     private static final double ALPHA = 0.01;
 
     /** Returns the verdict of each guard. */
-    public List<GuardVerdict> judge(List<GuardSpec> guards) {
+    public List<GuardVerdict> evaluate(List<GuardSpec> guards) {
         long critical = guards.stream().filter(each -> each.guard().critical()).count();
         List<GuardVerdict> verdicts = new ArrayList<>();
         SentMetrics sent = query.sentMetrics();
         StageReadings.Change change = new StageReadings.Change(changedAtMillis, changedAtMillis);
         for (GuardSpec guard : guards) {
             GuardSpec each = HttpMetrics.resolve(guard, sent);
-            Optional<GuardVerdict> unsent = GuardMetrics.judgeUnsent(each, sent);
+            Optional<GuardVerdict> unsent = GuardMetrics.evaluateUnsent(each, sent);
             if (unsent.isPresent()) {
                 verdicts.add(unsent.get());
             } else if (each instanceof GuardSpec.Http http) {
-                verdicts.add(new HttpGuardJudge(
+                verdicts.add(new HttpGuardEvaluator(
                                 query, List.copyOf(query.instanceIds()), List.of(), change, Disturbances.NONE)
-                        .judge(http, HttpMetrics.find(sent).orElseThrow()));
+                        .evaluate(http, HttpMetrics.find(sent).orElseThrow()));
             } else if (each instanceof GuardSpec.Level level) {
-                verdicts.add(BeforeAfter.judge(
+                verdicts.add(BeforeAfter.evaluate(
                         level.guard(), points(level.expression(), true), points(level.expression(), false)));
             } else if (each instanceof GuardSpec.Events events) {
                 verdicts.add(events(events, ALPHA / Math.max(1, critical)));
             } else if (each instanceof GuardSpec.External external) {
-                verdicts.add(new ExternalGuardJudge(query, List.copyOf(query.instanceIds()), List.of(), change)
-                        .judge(external));
+                verdicts.add(new ExternalGuardEvaluator(query, List.copyOf(query.instanceIds()), List.of(), change)
+                        .evaluate(external));
             } else {
                 verdicts.add(newErrors(each.guard()));
             }
@@ -72,7 +72,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
             long end = before
                     ? startMillis() - (count - 1L - k) * pointMillis()
                     : startMillis() + (k + 1L) * pointMillis();
-            Evaluation evaluation = expression.evaluate(query.at(ask(end)), facts);
+            Evaluation evaluation = expression.evaluate(query.at(queryMillis(end)), facts);
             points[k] = evaluation.isMissing() ? Double.NaN : evaluation.value();
         }
         return points;
@@ -84,7 +84,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
         long observed = Math.min(observedMillis(), POINTS_AFTER_MAX * pointMillis());
         if (observed < query.steps().millis())
             return GuardVerdict.of(guard, Verdict.INCONCLUSIVE, Double.NaN, 0, "too early");
-        Count after = count(spec, query.at(ask(startMillis() + observed)), observed);
+        Count after = count(spec, query.at(queryMillis(startMillis() + observed)), observed);
         Count before = countBefore(spec);
         // An absolute limit needs no history.
         if (after.exposure() > 0 && guard.breaks(after.events() / after.exposure()))
@@ -111,7 +111,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
 
     /** A share of events can be compared with a history of any length. A rate needs the whole window. */
     private Count countBefore(GuardSpec.Events spec) {
-        SignalQuery then = query.at(ask(startMillis()));
+        SignalQuery then = query.at(queryMillis(startMillis()));
         long window = POINTS_BEFORE * pointMillis();
         Selector total = spec.exposure();
         return total == null
@@ -131,8 +131,8 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
     private double dispersion(Selector events) {
         List<Double> minutes = new ArrayList<>();
         for (int minute = 0; minute < POINTS_BEFORE; minute++) {
-            Reading count =
-                    query.at(ask(startMillis() - minute * pointMillis())).increase(events, pointMillis());
+            Reading count = query.at(queryMillis(startMillis() - minute * pointMillis()))
+                    .increase(events, pointMillis());
             if (!count.isMissing()) minutes.add(count.value());
         }
         return SequentialCounts.dispersion(
@@ -144,7 +144,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
         if (observed < query.steps().millis())
             return GuardVerdict.of(guard, Verdict.INCONCLUSIVE, Double.NaN, 0, "too early");
         Selector lines = Selector.of("log_new_error_templates");
-        Reading found = query.at(ask(startMillis() + observed)).increase(lines, observed);
+        Reading found = query.at(queryMillis(startMillis() + observed)).increase(lines, observed);
         // The series does not exist until the first such line.
         double count = found.isMissing() ? 0 : found.value();
         if (count < NEW_ERROR_LINES) return GuardVerdict.of(guard, Verdict.OK, count, 1, "no new kind of error");
@@ -172,7 +172,7 @@ public record FastReadings(SignalQuery query, Facts facts, long changedAtMillis)
     }
 
     /** Returns the query time for windows that end at {@code endMillis}. Windows lag one step behind the query. */
-    private long ask(long endMillis) {
+    private long queryMillis(long endMillis) {
         return query.steps().evaluationMillis(endMillis);
     }
 }

@@ -10,14 +10,14 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class StageJudgeTest {
+class StageEvaluatorTest {
     private static final Canaries HEALTHY = new Canaries(4, 4, 0, 0);
     private static final Guard LATENCY = Guard.critical("p95", Guard.Worse.UP, 0.1);
     private static final Guard GOODPUT = Guard.critical("goodput", Guard.Worse.DOWN, 0.1);
 
     @Test
     void aWorseCriticalMetric_isARegressionWithItsBounds() {
-        StageVerdict verdict = judge(HEALTHY, "", levels(LATENCY, 1.3, true));
+        StageVerdict verdict = evaluate(HEALTHY, "", levels(LATENCY, 1.3, true));
 
         assertThat(verdict.verdict()).isEqualTo(Verdict.REGRESSION);
         assertThat(verdict.reason()).startsWith("p95");
@@ -28,9 +28,12 @@ class StageJudgeTest {
 
     @Test
     void aMetricThatMustNotFall_isJudgedDownwards() {
-        assertThat(judge(HEALTHY, "", levels(GOODPUT, 0.7, true)).verdict()).isEqualTo(Verdict.REGRESSION);
-        assertThat(judge(HEALTHY, "", levels(GOODPUT, 1.3, true)).verdict()).isEqualTo(Verdict.OK);
-        assertThat(judge(HEALTHY, "", levels(GOODPUT, 0.7, true)).tiles().get(0).change())
+        assertThat(evaluate(HEALTHY, "", levels(GOODPUT, 0.7, true)).verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(HEALTHY, "", levels(GOODPUT, 1.3, true)).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(HEALTHY, "", levels(GOODPUT, 0.7, true))
+                        .tiles()
+                        .get(0)
+                        .change())
                 .isEqualTo(-0.3, within(0.01));
     }
 
@@ -38,24 +41,24 @@ class StageJudgeTest {
     void aMetricThatIsNotCritical_rollsNothingBack() {
         Guard advisory = new Guard("cpu", Guard.Scale.RATIO, Guard.Worse.UP, 0.05, false, Double.NaN);
 
-        StageVerdict verdict = judge(HEALTHY, "", levels(advisory, 2, true));
+        StageVerdict verdict = evaluate(HEALTHY, "", levels(advisory, 2, true));
         assertThat(verdict.verdict()).isEqualTo(Verdict.OK);
         assertThat(verdict.tiles().get(0).verdict()).isEqualTo(Verdict.REGRESSION);
     }
 
     @Test
     void missingData_isInconclusiveNotFine() {
-        assertThat(judge(HEALTHY, "", levels(LATENCY, 1, false)).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate(HEALTHY, "", levels(LATENCY, 1, false)).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         GuardEvidence silent =
                 new GuardEvidence.Levels(LATENCY, true, 1, same(1, 30), same(1, 30), same(Double.NaN, 20), same(1, 20));
-        assertThat(judge(HEALTHY, "", silent).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(evaluate(HEALTHY, "", silent).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     @Test
     void aStage_doesNotPassBeforeItsTime() {
         StageEvidence early = new StageEvidence(List.of(levels(LATENCY, 1, true)), HEALTHY, List.of(), 60_000, "");
 
-        assertThat(StageJudge.DEFAULT.judge(early).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(StageEvaluator.DEFAULT.evaluate(early).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     @Test
@@ -64,12 +67,12 @@ class StageJudgeTest {
         List<double[]> paused = same(1, 4);
         paused.get(0)[2] = 8;
         GuardEvidence once = new GuardEvidence.Levels(LATENCY, true, 1, same(1, 30), same(1, 30), paused, same(1, 4));
-        assertThat(judge(HEALTHY, "", once).verdict()).isNotEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(HEALTHY, "", once).verdict()).isNotEqualTo(Verdict.REGRESSION);
 
         List<double[]> cold = same(1, 30);
         for (int t = 0; t < 2; t++) cold.get(1)[t] = 40 - 20 * t;
         GuardEvidence worse = new GuardEvidence.Levels(LATENCY, true, 1, cold, same(1, 30), same(1.4, 10), same(1, 10));
-        assertThat(judge(HEALTHY, "", worse).verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(HEALTHY, "", worse).verdict()).isEqualTo(Verdict.REGRESSION);
     }
 
     /** Found by the load of guarded rollouts: a quarter slower passed when its time was over. */
@@ -82,9 +85,9 @@ class StageJudgeTest {
         GuardEvidence same =
                 new GuardEvidence.Levels(noisy, true, 1, wild(1, 30), wild(1, 30, 3), wild(1, 14), wild(1, 14, 3));
 
-        StageVerdict suspected = judge(HEALTHY, "", worse);
+        StageVerdict suspected = evaluate(HEALTHY, "", worse);
         assertThat(suspected.verdict()).as(suspected.toString()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge(HEALTHY, "", same).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(HEALTHY, "", same).verdict()).isEqualTo(Verdict.OK);
     }
 
     private static List<double[]> wild(double level, int points) {
@@ -100,9 +103,9 @@ class StageJudgeTest {
 
     @Test
     void aVetoOrLostCanaries_failAtOnce() {
-        assertThat(judge(new Canaries(4, 3, 0, 1), "").verdict()).isEqualTo(Verdict.FAST_FAIL);
-        assertThat(judge(new Canaries(4, 4, 2, 0), "").verdict()).isEqualTo(Verdict.FAST_FAIL);
-        assertThat(judge(new Canaries(4, 4, 1, 0), "").verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(new Canaries(4, 3, 0, 1), "").verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate(new Canaries(4, 4, 2, 0), "").verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate(new Canaries(4, 4, 1, 0), "").verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
@@ -111,7 +114,7 @@ class StageJudgeTest {
         GuardEvidence over =
                 new GuardEvidence.Levels(limited, true, 1, same(1, 30), same(1, 30), same(2.5, 1), same(1, 1));
 
-        StageVerdict verdict = judge(HEALTHY, "", over);
+        StageVerdict verdict = evaluate(HEALTHY, "", over);
         assertThat(verdict.verdict()).isEqualTo(Verdict.FAST_FAIL);
         assertThat(verdict.reason()).contains("limit of 2.0");
     }
@@ -132,7 +135,7 @@ class StageJudgeTest {
 
     @Test
     void aDeploymentAtTheSameTime_confounds() {
-        StageVerdict verdict = judge(HEALTHY, "service version 1.4", levels(LATENCY, 1, true));
+        StageVerdict verdict = evaluate(HEALTHY, "service version 1.4", levels(LATENCY, 1, true));
 
         assertThat(verdict.verdict()).isEqualTo(Verdict.CONFOUNDED);
         assertThat(verdict.reason()).contains("1.4");
@@ -140,7 +143,7 @@ class StageJudgeTest {
 
     @Test
     void canariesThatDidNotApply_makeTheComparisonInvalid() {
-        assertThat(judge(new Canaries(40, 15, 0, 0), "").verdict()).isEqualTo(Verdict.INVALID);
+        assertThat(evaluate(new Canaries(40, 15, 0, 0), "").verdict()).isEqualTo(Verdict.INVALID);
     }
 
     @Test
@@ -150,22 +153,22 @@ class StageJudgeTest {
         GuardEvidence few = new GuardEvidence.Counts(errors, true, new Count(20, 1_000), new Count(40, 2_000), 1, 0);
         GuardEvidence bursts = new GuardEvidence.Counts(errors, true, new Count(60, 1_000), new Count(40, 2_000), 8, 0);
 
-        assertThat(judge(HEALTHY, "", many).verdict()).isEqualTo(Verdict.REGRESSION);
-        assertThat(judge(HEALTHY, "", few).verdict()).isEqualTo(Verdict.OK);
-        assertThat(judge(HEALTHY, "", bursts).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(HEALTHY, "", many).verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(HEALTHY, "", few).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(HEALTHY, "", bursts).verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
     void evidenceOfEarlierStages_addsUp() {
         Guard errors = Guard.critical("errors", Guard.Worse.UP, 0.5);
         GuardEvidence alone = new GuardEvidence.Counts(errors, true, new Count(24, 1_000), new Count(20, 2_000), 1, 0);
-        double evidence = judge(HEALTHY, "", alone).tiles().get(0).evidence();
+        double evidence = evaluate(HEALTHY, "", alone).tiles().get(0).evidence();
         GuardEvidence after =
                 new GuardEvidence.Counts(errors, true, new Count(24, 1_000), new Count(20, 2_000), 1, 4.5);
 
-        assertThat(judge(HEALTHY, "", alone).verdict()).isEqualTo(Verdict.OK);
-        assertThat(judge(HEALTHY, "", after).tiles().get(0).evidence()).isEqualTo(evidence + 4.5, within(1e-9));
-        assertThat(judge(HEALTHY, "", after).verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(HEALTHY, "", alone).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(HEALTHY, "", after).tiles().get(0).evidence()).isEqualTo(evidence + 4.5, within(1e-9));
+        assertThat(evaluate(HEALTHY, "", after).verdict()).isEqualTo(Verdict.REGRESSION);
     }
 
     @Test
@@ -179,22 +182,24 @@ class StageJudgeTest {
             worse[t] = before[t] * 1.25;
         }
 
-        assertThat(BeforeAfter.judge(LATENCY, before, same).verdict()).isEqualTo(Verdict.OK);
-        GuardVerdict found = BeforeAfter.judge(LATENCY, before, worse);
+        assertThat(BeforeAfter.evaluate(LATENCY, before, same).verdict()).isEqualTo(Verdict.OK);
+        GuardVerdict found = BeforeAfter.evaluate(LATENCY, before, worse);
         assertThat(found.verdict()).isEqualTo(Verdict.REGRESSION);
         assertThat(found.reason()).contains("no control group");
-        assertThat(BeforeAfter.judge(LATENCY, new double[3], worse).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(BeforeAfter.evaluate(LATENCY, new double[3], worse).verdict())
+                .isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     private static Verdict withError(int canaries, NewError error) {
-        return StageJudge.DEFAULT
-                .judge(new StageEvidence(
+        return StageEvaluator.DEFAULT
+                .evaluate(new StageEvidence(
                         List.of(), new Canaries(canaries, canaries, 0, 0), List.of(error), 600_000, ""))
                 .verdict();
     }
 
-    private static StageVerdict judge(Canaries canaries, String beside, GuardEvidence... guards) {
-        return StageJudge.DEFAULT.judge(new StageEvidence(List.of(guards), canaries, List.of(), 600_000, beside));
+    private static StageVerdict evaluate(Canaries canaries, String beside, GuardEvidence... guards) {
+        return StageEvaluator.DEFAULT.evaluate(
+                new StageEvidence(List.of(guards), canaries, List.of(), 600_000, beside));
     }
 
     private static GuardEvidence levels(Guard guard, double factor, boolean covered) {

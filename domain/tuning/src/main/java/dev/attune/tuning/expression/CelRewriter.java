@@ -8,7 +8,7 @@ import java.util.List;
  * Translates an expression to plain CEL: selectors become variables, numbers become doubles, and durations become
  * seconds. Keeps a source map, so that CEL errors are reported at their position in the original text.
  */
-final class Rewriting {
+final class CelRewriter {
     static final int LENGTH_MAX = 2_000;
     static final String VARIABLE = "_s";
     private static final int SELECTORS_MAX = 32;
@@ -22,14 +22,14 @@ final class Rewriting {
     private int bareStart = -1;
     private int bareEnd;
 
-    private Rewriting(String text) {
+    private CelRewriter(String text) {
         this.text = text;
     }
 
-    static Rewriting of(String text) {
+    static CelRewriter of(String text) {
         if (text.length() > LENGTH_MAX)
             throw new ExpressionException("", 0, "expression: " + text.length() + " characters (expected: <= 2000)");
-        Rewriting rewriting = new Rewriting(text);
+        CelRewriter rewriting = new CelRewriter(text);
         while (rewriting.at < text.length()) rewriting.token();
         return rewriting;
     }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Guards that hold PromQL or name an alert. */
-class ExternalGuardJudgeTest {
+class ExternalGuardEvaluatorTest {
     private static final PolicyReader READER = new PolicyReader(new Language());
     private static final String LIMITED = "promql: 'errors{pod=~\"$canary\"}', limit: 0.1";
     private static final String COMPARED = "promql: 'latency{pod=~\"$group\"}', margin: 20%";
@@ -36,11 +36,12 @@ class ExternalGuardJudgeTest {
     }
 
     /** Returns the verdict after eight polls. A NaN stands for a poll without a result. */
-    private static GuardVerdict judge(String fields, List<String> baseline, ToDoubleFunction<ExternalQuery> results) {
-        return judge(fields, baseline, 0, 8, (query, poll) -> results.applyAsDouble(query));
+    private static GuardVerdict evaluate(
+            String fields, List<String> baseline, ToDoubleFunction<ExternalQuery> results) {
+        return evaluate(fields, baseline, 0, 8, (query, poll) -> results.applyAsDouble(query));
     }
 
-    private static GuardVerdict judge(
+    private static GuardVerdict evaluate(
             String fields,
             List<String> baseline,
             long calmMillis,
@@ -50,9 +51,9 @@ class ExternalGuardJudgeTest {
         SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
         for (long now = START; ; now += 10_000) {
             SignalQuery query = new SignalQuery(store, ConnectedInstances.of(List.of()), Quality.DEFAULT, now);
-            GuardVerdict verdict = new ExternalGuardJudge(
+            GuardVerdict verdict = new ExternalGuardEvaluator(
                             query, List.of("c.1"), baseline, new StageReadings.Change(START, START, calmMillis))
-                    .judge(guard);
+                    .evaluate(guard);
             if (now == START + polls * 10_000L) return verdict;
             for (ExternalQuery each : store.external().listRegistered(now)) {
                 double value = results.applyAsDouble(each, (now - START) / 10_000);
@@ -63,29 +64,29 @@ class ExternalGuardJudgeTest {
 
     @Test
     void aLimit_passesOnlyWithResults() {
-        assertThat(judge(LIMITED, List.of(), query -> 0.05).verdict()).isEqualTo(Verdict.OK);
-        assertThat(judge(LIMITED, List.of(), query -> 0.5).reason()).contains("0.5, which is past the limit of 0.1");
-        GuardVerdict blind = judge(LIMITED, List.of(), query -> Double.NaN);
+        assertThat(evaluate(LIMITED, List.of(), query -> 0.05).verdict()).isEqualTo(Verdict.OK);
+        assertThat(evaluate(LIMITED, List.of(), query -> 0.5).reason()).contains("0.5, which is past the limit of 0.1");
+        GuardVerdict blind = evaluate(LIMITED, List.of(), query -> Double.NaN);
         assertThat(blind.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(blind.reason()).isEqualTo("unreachable");
-        assertThat(judge(LIMITED.replace("canary", "baseline"), List.of(), query -> 0)
+        assertThat(evaluate(LIMITED.replace("canary", "baseline"), List.of(), query -> 0)
                         .verdict())
                 .isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge("alert: Down", List.of(), query -> 1).verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(evaluate("alert: Down", List.of(), query -> 1).verdict()).isEqualTo(Verdict.FAST_FAIL);
     }
 
     @Test
     void aGroup_isComparedWithTheBaseline_orWithItselfBeforeTheChange() {
-        assertThat(judge(COMPARED, List.of("b"), query -> query.text().contains("c[.]1") ? 1.5 : 1)
+        assertThat(evaluate(COMPARED, List.of("b"), query -> query.text().contains("c[.]1") ? 1.5 : 1)
                         .verdict())
                 .isEqualTo(Verdict.REGRESSION);
-        assertThat(judge(COMPARED, List.of("b"), query -> query.text().contains("c[.]1") ? 1.1 : 1)
+        assertThat(evaluate(COMPARED, List.of("b"), query -> query.text().contains("c[.]1") ? 1.1 : 1)
                         .verdict())
                 .isEqualTo(Verdict.OK);
-        assertThat(judge(COMPARED, List.of("b"), query -> query.text().contains("c[.]1") ? 1 : Double.NaN)
+        assertThat(evaluate(COMPARED, List.of("b"), query -> query.text().contains("c[.]1") ? 1 : Double.NaN)
                         .verdict())
                 .isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge(COMPARED, List.of(), query -> query.atMillis() == START ? 1 : 1.5)
+        assertThat(evaluate(COMPARED, List.of(), query -> query.atMillis() == START ? 1 : 1.5)
                         .verdict())
                 .isEqualTo(Verdict.REGRESSION);
     }
@@ -94,13 +95,13 @@ class ExternalGuardJudgeTest {
     void afterARollback_aLongWindowFailsAsSoonAsItGetsWorse_andPassesOnlyWhenItIsClean() {
         String success = "promql: 'rate(ok{pod=~\"$canary\"}[5m])', worse: down, limit: 0.95";
 
-        assertThat(judge(success, List.of(), START, 5, (query, poll) -> 0.94 - 0.01 * poll)
+        assertThat(evaluate(success, List.of(), START, 5, (query, poll) -> 0.94 - 0.01 * poll)
                         .verdict())
                 .isEqualTo(Verdict.FAST_FAIL);
-        assertThat(judge(success, List.of(), START, 25, (query, poll) -> 0.94 - 0.005 * (poll % 2))
+        assertThat(evaluate(success, List.of(), START, 25, (query, poll) -> 0.94 - 0.005 * (poll % 2))
                         .verdict())
                 .isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge(success, List.of(), START, 35, (query, poll) -> poll < 29 ? 0.94 : 1)
+        assertThat(evaluate(success, List.of(), START, 35, (query, poll) -> poll < 29 ? 0.94 : 1)
                         .verdict())
                 .isEqualTo(Verdict.OK);
     }
@@ -113,10 +114,11 @@ class ExternalGuardJudgeTest {
                 (query, poll) -> query.text().contains("c[.]1") ? Double.NaN : 0.05;
 
         for (String guard : List.of(LIMITED, COMPARED)) {
-            assertThat(judge(guard, List.of("b"), 0, 9, hangs).reason()).startsWith("the canaries stopped responding");
-            assertThat(judge(guard, List.of("b"), 0, 4, hangs).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-            assertThat(judge(guard, List.of("b"), 0, 20, idle).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-            assertThat(judge(guard, List.of("b"), 0, 20, (query, poll) -> poll < 3 ? 0.05 : Double.NaN)
+            assertThat(evaluate(guard, List.of("b"), 0, 9, hangs).reason())
+                    .startsWith("the canaries stopped responding");
+            assertThat(evaluate(guard, List.of("b"), 0, 4, hangs).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+            assertThat(evaluate(guard, List.of("b"), 0, 20, idle).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+            assertThat(evaluate(guard, List.of("b"), 0, 20, (query, poll) -> poll < 3 ? 0.05 : Double.NaN)
                             .verdict())
                     .isEqualTo(Verdict.INCONCLUSIVE);
         }
@@ -126,13 +128,13 @@ class ExternalGuardJudgeTest {
     void aFailureLimit_toleratesSoManyBadPolls() {
         String tolerant = LIMITED + ", failureLimit: 2";
 
-        assertThat(judge(tolerant, List.of(), 0, 8, (query, poll) -> poll < 2 ? 1 : 0)
+        assertThat(evaluate(tolerant, List.of(), 0, 8, (query, poll) -> poll < 2 ? 1 : 0)
                         .verdict())
                 .isEqualTo(Verdict.OK);
-        assertThat(judge(tolerant, List.of(), 0, 8, (query, poll) -> poll == 7 ? 1 : 0)
+        assertThat(evaluate(tolerant, List.of(), 0, 8, (query, poll) -> poll == 7 ? 1 : 0)
                         .verdict())
                 .isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(judge(tolerant, List.of(), 0, 8, (query, poll) -> poll < 3 ? 1 : 0)
+        assertThat(evaluate(tolerant, List.of(), 0, 8, (query, poll) -> poll < 3 ? 1 : 0)
                         .verdict())
                 .isEqualTo(Verdict.FAST_FAIL);
     }
@@ -166,7 +168,7 @@ class ExternalGuardJudgeTest {
     @Test
     void placeholdersTimesInstances_areLimited() {
         String fields = "promql: 'up{pod=~\"" + "$baseline|".repeat(100) + "\"}', limit: 1";
-        GuardVerdict verdict = judge(fields, Collections.nCopies(1_000, "orders-1"), query -> 0);
+        GuardVerdict verdict = evaluate(fields, Collections.nCopies(1_000, "orders-1"), query -> 0);
         assertThat(verdict.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(verdict.reason()).contains("placeholders filled");
     }

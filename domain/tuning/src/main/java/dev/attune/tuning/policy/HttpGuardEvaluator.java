@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * @param baseline the instances that keep the old value; may be empty
  */
-record HttpGuardJudge(
+record HttpGuardEvaluator(
         SignalQuery query,
         List<String> canaries,
         List<String> baseline,
@@ -58,9 +58,9 @@ record HttpGuardJudge(
     /** With fewer expected requests, silence can be random. */
     private static final double EXPECTED_MIN = 20;
 
-    GuardVerdict judge(GuardSpec.Http spec, HttpMetrics metrics) {
-        if (spec.aspect() == GuardSpec.Http.Aspect.LATENCY) return judgeLatency(spec.guard(), metrics);
-        GuardVerdict throughput = judgeThroughput(spec.guard(), metrics);
+    GuardVerdict evaluate(GuardSpec.Http spec, HttpMetrics metrics) {
+        if (spec.aspect() == GuardSpec.Http.Aspect.LATENCY) return evaluateLatency(spec.guard(), metrics);
+        GuardVerdict throughput = evaluateThroughput(spec.guard(), metrics);
         return findRejections(spec.guard(), metrics)
                 .filter(each -> each.verdict().compareTo(throughput.verdict()) > 0)
                 .orElse(throughput);
@@ -72,7 +72,7 @@ record HttpGuardJudge(
     }
 
     /** With several routes, the plain mean is noisy. It still fails a release that makes a rare route much slower. */
-    private GuardVerdict judgeLatency(Guard guard, HttpMetrics metrics) {
+    private GuardVerdict evaluateLatency(Guard guard, HttpMetrics metrics) {
         StepTotals seconds = query.totals(metrics.seconds());
         StepTotals requests = query.totals(metrics.succeeded());
         GuardVerdict plain = compareDurations(
@@ -154,7 +154,7 @@ record HttpGuardJudge(
         return count.events() / count.exposure();
     }
 
-    private GuardVerdict judgeThroughput(Guard guard, HttpMetrics metrics) {
+    private GuardVerdict evaluateThroughput(Guard guard, HttpMetrics metrics) {
         long observed = query.steps().times(endsAfter().length);
         StepTotals requests = query.totals(metrics.accepted());
         Completed all = countCompleted(requests, observed);

@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles metric queries on the leader. Thread-safe. */
-final class SignalAnswers implements Function<Bytes, Bytes> {
+final class SignalQueryHandler implements Function<Bytes, Bytes> {
     private static final long TILE_MILLIS = 3_600_000;
     private static final int POINTS_MAX = 720;
     private static final int SHOWN_MAX = 2_000;
@@ -53,7 +53,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
     private final LeaderSignalStore signals;
     private final Map<String, BiFunction<SignalScope, JsonNode, ObjectNode>> others = new ConcurrentHashMap<>();
 
-    SignalAnswers(SignalNode node) {
+    SignalQueryHandler(SignalNode node) {
         this.node = node;
         this.signals = node.signals();
     }
@@ -217,7 +217,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         return new QueryResponse.Result(
                 now.isMissing() ? now.missing() : null,
                 now.isMissing() ? null : now.value(),
-                now.inputs().stream().map(SignalAnswers::toReading).toList(),
+                now.inputs().stream().map(SignalQueryHandler::toReading).toList(),
                 points == 0 || window < query.steps().millis() ? null : chart(expression, query, window, points));
     }
 
@@ -257,7 +257,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
 
     private LogTemplateList templates(SignalScope scope, String level) {
         List<LogTemplateList.Entry> all = new ArrayList<>();
-        for (AppSignals.Levelled each : signals.application(scope).templates()) {
+        for (AppSignals.TemplateWithLevel each : signals.application(scope).templates()) {
             if (!level.isEmpty() && !level.equals(each.level())) continue;
             var template = each.template();
             all.add(new LogTemplateList.Entry(
@@ -275,7 +275,7 @@ final class SignalAnswers implements Function<Bytes, Bytes> {
         List<SenderList.Entry> all = new ArrayList<>();
         long bytes = 0;
         for (SenderStatus each : signals.application(scope).sources()) {
-            Map<String, Long> releases = node.roster().inForce(scope, each.instance());
+            Map<String, Long> releases = node.roster().appliedReleases(scope, each.instance());
             bytes += HeapSizes.estimate(releases.keySet());
             if (bytes > BY_INSTANCE_BYTES_MAX)
                 throw new AttuneException(

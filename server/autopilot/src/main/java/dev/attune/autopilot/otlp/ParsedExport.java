@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The parsed content of one request, with the number of rejected items and the reasons. Not thread-safe. */
-final class Received {
+final class ParsedExport {
     private static final int REASONS_MAX = 8;
 
     final List<SignalBatch> batches = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the metrics endpoints of instances, within limits of time and memory. Thread-safe. */
-final class MetricsPages {
+final class ScrapeClient {
     private static final int BYTES_MAX = 8 << 20;
     private static final String ACCEPT =
             "application/openmetrics-text;version=1.0.0;q=0.9,text/plain;version=0.0.4;q=0.8";
@@ -22,7 +22,7 @@ final class MetricsPages {
     private @Nullable HttpClient http;
 
     /** @param timeout the timeout of a whole scrape, from connecting to the last byte */
-    MetricsPages(Duration timeout) {
+    ScrapeClient(Duration timeout) {
 
         this.timeout = timeout;
     }

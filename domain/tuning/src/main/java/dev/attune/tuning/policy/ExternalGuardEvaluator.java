@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * @param canary the instances that have the change
  * @param baseline the instances that keep the old value; may be empty
  */
-record ExternalGuardJudge(
+record ExternalGuardEvaluator(
         SignalQuery signals, List<String> canary, List<String> baseline, StageReadings.Change change) {
     private static final int RESULTS_TO_PASS = 3;
     private static final int RESULTS_TO_FAIL_MARGIN = 6;
@@ -34,18 +34,18 @@ record ExternalGuardJudge(
     private static final MathContext DIGITS = new MathContext(4);
 
     /** Returns the verdict of one guard, and has its query polled for a while. */
-    GuardVerdict judge(GuardSpec.External spec) {
+    GuardVerdict evaluate(GuardSpec.External spec) {
         signals.checkLimit();
         long until = signals.nowMillis() + signals.steps().times(POLLED_STEPS);
-        if (spec instanceof GuardSpec.Alert alert) return judgeAlert(alert, until);
+        if (spec instanceof GuardSpec.Alert alert) return evaluateAlert(alert, until);
         try {
-            return judgePromQl((GuardSpec.PromQl) spec, until);
+            return evaluatePromQl((GuardSpec.PromQl) spec, until);
         } catch (AttuneException tooLong) {
             return inconclusive(spec, String.valueOf(tooLong.getMessage()));
         }
     }
 
-    private GuardVerdict judgePromQl(GuardSpec.PromQl spec, long until) {
+    private GuardVerdict evaluatePromQl(GuardSpec.PromQl spec, long until) {
         if (spec.query().uses("baseline") && baseline.isEmpty())
             return inconclusive(spec, "no instance keeps the old release, so $baseline is empty; use $group");
         ExternalQuery query = fill(spec, canary, 0);
@@ -114,7 +114,7 @@ record ExternalGuardJudge(
         List<Reading> own = signals.external().readSince(query, Math.max(change.settledMillis(), now - STALL_MILLIS));
         if (!perGroup || baseline.isEmpty() || own.isEmpty() || !own.get(0).isMissing()) return false;
         ExternalQuery before = fill(spec, canary, change.begunMillis());
-        ExternalQuery control = new ExternalGuardJudge(signals, baseline, baseline, change).fill(spec, baseline, 0);
+        ExternalQuery control = new ExternalGuardEvaluator(signals, baseline, baseline, change).fill(spec, baseline, 0);
         signals.external().register(before, untilMillis);
         int polls = poll(control, untilMillis).size();
         List<Reading> others = signals.external().readSince(control, now - STALL_MILLIS);
@@ -125,7 +125,7 @@ record ExternalGuardJudge(
                 && !signals.external().read(before, now).isMissing();
     }
 
-    /** Returns the latest results of the queries that {@link #judge} polls. */
+    /** Returns the latest results of the queries that {@link #evaluate} polls. */
     GuardSampler.GroupValues sample(GuardSpec.PromQl spec) {
         long now = signals.nowMillis();
         boolean compares = spec.query().uses("group") && !baseline.isEmpty();
@@ -139,7 +139,7 @@ record ExternalGuardJudge(
         }
     }
 
-    private GuardVerdict judgeAlert(GuardSpec.Alert spec, long untilMillis) {
+    private GuardVerdict evaluateAlert(GuardSpec.Alert spec, long untilMillis) {
         ExternalQuery query = ExternalQuery.alert(spec.name());
         List<Reading> results = poll(query, untilMillis);
         if (results.stream().anyMatch(each -> each.value() > 0))

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the policies that have a proposal awaiting approval. */
-public final class WaitingPolicies implements Proposals {
+public final class PendingProposals implements Proposals {
     private final PolicyQueryService views;
     private final Clock clock;
 
-    public WaitingPolicies(PolicyQueryService views, Clock clock) {
+    public PendingProposals(PolicyQueryService views, Clock clock) {
         this.views = views;
         this.clock = clock;
     }

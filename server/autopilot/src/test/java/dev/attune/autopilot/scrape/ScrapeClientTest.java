@@ -18,12 +18,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An instance that answers byte for byte as each test says. */
-final class MetricsPagesTest {
+final class ScrapeClientTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final ServerSocket instance = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 
-    MetricsPagesTest() throws IOException {
+    ScrapeClientTest() throws IOException {
         instance.setSoTimeout((int) PATIENCE.toMillis());
     }
 
@@ -33,7 +33,7 @@ final class MetricsPagesTest {
     }
 
     private CompletableFuture<String> fetch(Duration timeout) {
-        return new MetricsPages(timeout)
+        return new ScrapeClient(timeout)
                 .fetch(URI.create("http://127.0.0.1:" + instance.getLocalPort() + "/metrics"), bytes -> true);
     }
 
@@ -97,7 +97,7 @@ final class MetricsPagesTest {
 
     @Test
     void responseAboveTheSharedMemory_fails() throws IOException {
-        CompletableFuture<String> page = new MetricsPages(PATIENCE)
+        CompletableFuture<String> page = new ScrapeClient(PATIENCE)
                 .fetch(URI.create("http://127.0.0.1:" + instance.getLocalPort()), bytes -> bytes <= 1_000);
         try (Socket asker = instance.accept()) {
             answer(asker, "200 OK", 20_000, "#".repeat(20_000));

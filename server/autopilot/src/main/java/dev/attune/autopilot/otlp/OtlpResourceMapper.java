@@ -20,11 +20,11 @@ import java.util.TreeMap;
  * @param caller the authenticated principal
  * @param environment the default for resources that name none; empty for no default
  */
-record Senders(Principal caller, String environment) {
+record OtlpResourceMapper(Principal caller, String environment) {
     private static final int TEXT_MAX = 256;
 
     /** Returns the origin of a resource. If it is rejected, counts its {@code count} items and returns empty. */
-    Optional<SignalOrigin> of(Resource resource, long count, Received received) {
+    Optional<SignalOrigin> of(Resource resource, long count, ParsedExport received) {
         SortedMap<String, String> attributes = attributes(resource.getAttributesList());
         String env = attributes.getOrDefault(
                 "deployment.environment.name", attributes.getOrDefault("deployment.environment", environment));

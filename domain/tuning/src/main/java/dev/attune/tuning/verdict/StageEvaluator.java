@@ -18,9 +18,9 @@ import java.util.List;
  * @param pointsMin the number of points with which a guard passes although its confidence bounds still exceed the
  *     margin, if nothing indicates a regression
  */
-public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
+public record StageEvaluator(double alpha, long timeMillisMin, int pointsMin) {
     /** Rolls back at most 1% of good changes, and needs three minutes and twelve points. */
-    public static final StageJudge DEFAULT = new StageJudge(0.01, 180_000, 12);
+    public static final StageEvaluator DEFAULT = new StageEvaluator(0.01, 180_000, 12);
 
     private static final int NEW_ERROR_LINES = 3;
     // Healthy instances are assumed to differ by at least 5%.
@@ -28,14 +28,14 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
     // The 0.999 quantile of chi-squared with one degree of freedom.
     private static final double CHI_SQUARED_LIMIT = 10.828;
 
-    public StageJudge {
+    public StageEvaluator {
         if (!(alpha > 0 && alpha < 1)) throw new IllegalArgumentException("alpha: " + alpha + " (expected: 0..1)");
         if (timeMillisMin < 0)
             throw new IllegalArgumentException("timeMillisMin: " + timeMillisMin + " (expected: >= 0)");
         if (pointsMin < 1) throw new IllegalArgumentException("pointsMin: " + pointsMin + " (expected: >= 1)");
     }
 
-    public StageVerdict judge(StageEvidence evidence) {
+    public StageVerdict evaluate(StageEvidence evidence) {
         String fast = fastFailure(evidence);
         if (!fast.isEmpty()) return new StageVerdict(Verdict.FAST_FAIL, fast, tiles(evidence));
         StageEvidence.Canaries canaries = evidence.canaries();
@@ -151,8 +151,8 @@ public record StageJudge(double alpha, long timeMillisMin, int pointsMin) {
                 Points.centredMean(baselineBefore, scaled(guard, levels.baselineAfter())));
         // Limits outliers so that one of them cannot push the minimum number of points beyond the margin.
         double nearest = SequentialShift.POINTS_MIN * guard.allowed();
-        double[] pre = Points.bounded(before, before, nearest);
-        double[] post = Points.bounded(before, after, nearest);
+        double[] pre = Points.clampOutliers(before, before, nearest);
+        double[] post = Points.clampOutliers(before, after, nearest);
         // Either test may detect the shift, so each gets half of the significance level.
         SequentialShift shift = SequentialShift.test(pre, post, guard.allowed(), level / 2);
         SequentialShift sudden = SuddenShift.test(pre, post, levels.gap(), guard.allowed(), level / 2);

@@ -8,7 +8,7 @@ import java.util.List;
  * Masks the variable parts of a log line, which may also be secret or personal: identifiers, addresses, times, numbers,
  * quoted strings and paths. Runs in linear time for any input.
  */
-final class Masking {
+final class LogMasker {
     /** Longer lines are truncated to this many characters. */
     static final int LENGTH_MAX = 2_000;
 
@@ -27,7 +27,7 @@ final class Masking {
             rule("\\b(?:0x[0-9a-fA-F]+|[0-9a-fA-F]*\\d[0-9a-fA-F]{7,}|[0-9a-fA-F]{7,}\\d[0-9a-fA-F]*)\\b", "<hex>"),
             rule("[-+]?\\b\\d+(?:[.,]\\d+)*(?:ms|us|ns|s|m|h|KB|MB|GB|kB|B|%)?\\b", "<num>"));
 
-    private Masking() {}
+    private LogMasker() {}
 
     private static Rule rule(String pattern, String mask) {
         return new Rule(Pattern.compile(pattern), mask);

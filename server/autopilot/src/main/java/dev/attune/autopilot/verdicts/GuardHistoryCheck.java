@@ -34,7 +34,7 @@ import java.util.List;
  * change, at times when no other rollout made them differ. The guards' series are recorded for a day from the check on,
  * so that a refused caller can retry a little later.
  */
-public final class WarmUp implements GuardCheck {
+public final class GuardHistoryCheck implements GuardCheck {
     /** The points before the change that each expression needs, on half of the instances and at least two. */
     static final int POINTS_MIN = 30;
 
@@ -46,7 +46,7 @@ public final class WarmUp implements GuardCheck {
     private final RolloutTimes times;
     private final Clock clock;
 
-    public WarmUp(SignalNode node, Guards guards, RolloutTimes times, Clock clock) {
+    public GuardHistoryCheck(SignalNode node, Guards guards, RolloutTimes times, Clock clock) {
         this.node = node;
         this.guards = guards;
         this.times = times;
@@ -87,7 +87,7 @@ public final class WarmUp implements GuardCheck {
         List<GuardSpec> specs = guards.read(text);
         long now = clock.millis();
         node.signals().want(scope, "guards/" + text.hashCode(), Guards.selectors(specs), now + KEPT_MILLIS);
-        Disturbances disturbances = times.over(scope, 0);
+        Disturbances disturbances = times.findDisturbances(scope, 0);
         return node.signals().ask(scope, now, view -> findUnready(view, specs, disturbances));
     }
 

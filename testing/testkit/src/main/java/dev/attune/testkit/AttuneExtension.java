@@ -56,10 +56,10 @@ public final class AttuneExtension implements ParameterResolver {
         try {
             return new Held(TestServer.start());
         } catch (IOException e) {
-            throw new ParameterResolutionException("the centre did not start", e);
+            throw new ParameterResolutionException("the server did not start", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ParameterResolutionException("interrupted while the centre started", e);
+            throw new ParameterResolutionException("interrupted while the server started", e);
         }
     }
 }

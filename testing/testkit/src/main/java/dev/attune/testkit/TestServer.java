@@ -63,7 +63,7 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
             return new TestCentre(directory, node, TextFile.secret("token", Files.readAllBytes(node.tokenFile())));
         } catch (ExecutionException | TimeoutException e) {
             node.close();
-            throw new IOException("the centre did not start", e);
+            throw new IOException("the server did not start", e);
         }
     }
 

@@ -35,7 +35,7 @@ final class ConnectFailureMessages {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) root = root.getCause();
         if (root instanceof AttuneException known) return String.valueOf(known.getMessage());
-        if (root instanceof NotUpgradedException) return root.getMessage() + " (expected: an Attune centre)";
+        if (root instanceof NotUpgradedException) return root.getMessage() + " (expected: an Attune server)";
         if (root instanceof SocketTimeoutException) return "no answer in time";
         if (root instanceof UnknownHostException) return "unknown host";
         if (root instanceof ConnectException) return "not reachable";

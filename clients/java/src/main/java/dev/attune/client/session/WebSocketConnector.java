@@ -87,7 +87,7 @@ public final class WebSocketConnector implements Connector {
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "subprotocol: none (expected: " + SessionProtocol.SUBPROTOCOL
-                                + "; is this an Attune centre of this version?)");
+                                + "; is this an Attune server of this version?)");
             }
             if (socket.subprotocol().equals(SessionProtocol.SUBPROTOCOL_AS_WRITTEN)) receiver.takesAsWritten();
             if (SessionProtocol.hasKeyStatus(socket.subprotocol())) receiver.takesKeyStatus();

@@ -44,7 +44,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     }
 
     private static ProtocolException notHttp() {
-        return new ProtocolException("does not answer in HTTP/1.1 (expected: an Attune centre; does it need https?)");
+        return new ProtocolException("does not answer in HTTP/1.1 (expected: an Attune server; does it need https?)");
     }
 
     /** Returns the value of a header, or an empty string if it is missing. */

@@ -255,7 +255,7 @@ public final class PaxosLog implements ReplicatedLog {
         if (storage.lowOnSpace()) return noSpace();
         long id = requests.newId();
         CompletableFuture<byte[]> result = requests.proposal(id, options.proposalsMax());
-        if (result == null) return refused(ErrorCode.OVERLOADED, "proposals under way: " + options.proposalsMax());
+        if (result == null) return refused(ErrorCode.OVERLOADED, "proposals in progress: " + options.proposalsMax());
         loop.submit(new Input.Proposed(List.of(new Input.Proposal(id, command))));
         if (stopped()) requests.failAll();
         return result;

@@ -40,7 +40,7 @@ final class MembershipSteps {
 
     CompletableFuture<Void> execute(MembershipChange change, Membership now) {
         if (!running.compareAndSet(false, true))
-            return failed(ErrorCode.FAILED_PRECONDITION, "another membership change is under way");
+            return failed(ErrorCode.FAILED_PRECONDITION, "another membership change is in progress");
         CompletableFuture<Void> result;
         try {
             result = begin(change, now);

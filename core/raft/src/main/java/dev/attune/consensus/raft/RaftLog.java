@@ -180,7 +180,7 @@ public final class RaftLog implements ReplicatedLog {
         if (files.lowOnSpace()) return noSpace();
         if (proposals.incrementAndGet() > options.proposalsMax()) {
             proposals.decrementAndGet();
-            return failed(ErrorCode.OVERLOADED, "proposals under way: " + options.proposalsMax());
+            return failed(ErrorCode.OVERLOADED, "proposals in progress: " + options.proposalsMax());
         }
         notices.proposed();
         RaftProposal proposal = new RaftProposal();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces an environment's settings. An absent field gets its default. */
+/** Replaces an environment's settings. An absent field gets its default, unless its description says otherwise. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EnvironmentSettingsRequest(
         @Nullable Integer approvals,

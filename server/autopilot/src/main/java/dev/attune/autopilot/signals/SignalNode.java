@@ -270,7 +270,7 @@ public final class SignalNode {
     private <T> CompletableFuture<T> admitted(long bytes, Supplier<CompletableFuture<T>> work) {
         if (!tryReserve(bytes)) {
             return CompletableFuture.failedFuture(
-                    new AttuneException(ErrorCode.OVERLOADED, "Too many signals are under way at this node."));
+                    new AttuneException(ErrorCode.OVERLOADED, "Too many signals are in progress at this node."));
         }
         try {
             return work.get().whenComplete((done, failure) -> addPending(-bytes));

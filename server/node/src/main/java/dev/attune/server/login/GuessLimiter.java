@@ -41,7 +41,7 @@ final class GuessLimiter {
             long seconds = TimeUnit.NANOSECONDS.toSeconds(excessOfFinished) + 1;
             throw new RetryLaterException("Too many wrong passwords. Try again in " + seconds + " s.", seconds);
         }
-        if (excess > 0) throw new AttuneException(ErrorCode.OVERLOADED, "Too many logins are under way.");
+        if (excess > 0) throw new AttuneException(ErrorCode.OVERLOADED, "Too many logins are in progress.");
         running.merge(key, 1, Integer::sum);
         countedUntil.put(key, now + debt);
         if (countedUntil.size() > KEYS_MAX)

@@ -28,7 +28,7 @@ final class LoginThreads {
                     return thread;
                 },
                 (work, full) -> {
-                    throw new AttuneException(ErrorCode.OVERLOADED, "Too many logins are under way.");
+                    throw new AttuneException(ErrorCode.OVERLOADED, "Too many logins are in progress.");
                 });
         threads.allowCoreThreadTimeOut(true);
         return threads;

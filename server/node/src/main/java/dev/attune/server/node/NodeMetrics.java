@@ -98,7 +98,7 @@ record NodeMetrics(
     private void work(MetricsText out) {
         requests.writeTo(out);
         core.writeTimes().writeTo(out.family("attune_write_seconds", "histogram", "Time until a write is applied"), "");
-        out.gauge("attune_writes_in_flight", "Writes under way at this node", core.writesInFlight());
+        out.gauge("attune_writes_in_flight", "Writes in progress at this node", core.writesInFlight());
         out.counter("attune_writes_refused_total", "Writes refused by admission control", core.writesRefused());
         out.gauge("attune_watchers", "Open watches", core.watcherCount());
         out.gauge("attune_watchers_behind", "Watches that lack changes", core.watchersBehind());

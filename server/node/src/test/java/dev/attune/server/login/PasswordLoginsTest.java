@@ -88,7 +88,7 @@ final class PasswordLoginsTest {
     void overlappingLogins_areNotCalledWrongPasswords() {
         GuessLimiter limiter = new GuessLimiter(1, Duration.ofMinutes(1), nanos::get);
         limiter.admit("ann");
-        assertThatThrownBy(() -> limiter.admit("ann")).hasMessageContaining("under way");
+        assertThatThrownBy(() -> limiter.admit("ann")).hasMessageContaining("in progress");
 
         limiter.finish("ann", true);
         assertThatThrownBy(() -> limiter.admit("ann")).hasMessageContaining("wrong passwords");

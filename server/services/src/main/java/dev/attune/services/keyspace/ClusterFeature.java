@@ -37,7 +37,10 @@ public enum ClusterFeature {
     APPLICATION_APPROVALS(3, "An approval rule for an application"),
     ;
 
-    /** The level of this version. The first feature that is added after a release raises it. A member that announces none has level 0. */
+    /**
+     * The level of this version; the last released one is 2. The first feature that is added after a release raises it. A member that
+     * announces none has level 0.
+     */
     public static final int SUPPORTED_LEVEL = 3;
 
     private final int level;

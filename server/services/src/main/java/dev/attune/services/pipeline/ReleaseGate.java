@@ -46,7 +46,10 @@ public final class ReleaseGate {
         this.rules = rules;
     }
 
-    /** Fails with {@code FAILED_PRECONDITION}. */
+    /**
+     * Fails with {@code FAILED_PRECONDITION}. Most dry runs arrive with {@link Clearance#FULL} and placeholder metadata, and some
+     * callers generate the message. A rollback has no exposures, so only {@link #checkOldRollback} sees it.
+     */
     AdmittedPlan admit(Plan plan) {
         ReleaseMetadata metadata = plan.batch().metadata();
         if (metadata.has(Exemption.EMERGENCY) && metadata.message().isBlank())

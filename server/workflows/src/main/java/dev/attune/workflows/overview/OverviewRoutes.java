@@ -33,7 +33,7 @@ public final class OverviewRoutes implements Routes {
                 .needs(Verb.READ)
                 .returns(200, OverviewResponse.class)
                 .summary(
-                        "What waits for somebody or is under way in all environments that the caller may see: rollouts,"
+                        "What waits for somebody or is in progress in all environments that the caller may see: rollouts,"
                                 + " changes, proposals of policies, releases that instances rejected; and the cluster's state in"
                                 + " a word: healthy, alarms or no-leader."));
     }

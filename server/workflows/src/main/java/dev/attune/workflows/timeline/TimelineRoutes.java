@@ -35,7 +35,7 @@ public final class TimelineRoutes implements Routes {
                 .returns(200, TimelinePage.class)
                 .summary("What happened to the files of an application, newest first: releases with the keys that they"
                         + " changed and the rollout, change or decision that brought them; deletions; decisions of policies that made"
-                        + " none; rollouts that are under way or went back."));
+                        + " none; rollouts that are in progress or went back."));
     }
 
     private Reply timeline(Request request) {

@@ -86,7 +86,7 @@ public final class Campaign implements Callable<Integer> {
             names = "--clients",
             paramLabel = "N",
             defaultValue = "128",
-            description = "Operations on keys under way at a time. Default: ${DEFAULT-VALUE}")
+            description = "Operations on keys in progress at a time. Default: ${DEFAULT-VALUE}")
     int clients;
 
     @Option(

@@ -8,7 +8,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Judges one round while the next is under way. It holds one at a time, so that memory is bounded however long a run is. */
+/** Judges one round while the next is in progress. It holds one at a time, so that memory is bounded however long a run is. */
 final class RoundChecker implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "judge");

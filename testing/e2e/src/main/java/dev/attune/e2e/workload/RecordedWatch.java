@@ -57,7 +57,7 @@ public final class RecordedWatch implements WatchListener {
         covered = Long.MAX_VALUE;
     }
 
-    /** Notes that its owner closed it: what a listener call under way still brings does not count. */
+    /** Notes that its owner closed it: what a listener call in progress still brings does not count. */
     public synchronized void closed() {
         if (ended) return;
         ended = true;

@@ -208,7 +208,7 @@ final class Leadership {
     void change(long id, MembershipChange change) {
         if (changing() || transfer != null) {
             String what = changing() ? "another membership change" : "a leadership transfer";
-            state.out.fact(new Fact.ChangeRefused(id, ErrorCode.FAILED_PRECONDITION, what + " is under way"));
+            state.out.fact(new Fact.ChangeRefused(id, ErrorCode.FAILED_PRECONDITION, what + " is in progress"));
             return;
         }
         Optional<Fact.ChangeRefused> refusal =
@@ -242,7 +242,7 @@ final class Leadership {
     void transfer(long id, MemberId to) {
         Configuration configuration = state.configuration();
         if (changing() || transfer != null)
-            refuseTransfer(id, ErrorCode.FAILED_PRECONDITION, "a change or transfer is under way");
+            refuseTransfer(id, ErrorCode.FAILED_PRECONDITION, "a change or transfer is in progress");
         else if (!configuration.isVoter(to))
             refuseTransfer(id, ErrorCode.NOT_FOUND, "member " + to + " is not a voter");
         else if (configuration.isWitness(to))

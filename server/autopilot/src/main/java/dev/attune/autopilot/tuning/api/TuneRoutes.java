@@ -119,7 +119,7 @@ public final class TuneRoutes implements Routes {
                 Verb.APPROVE,
                 "Agrees to a change that a policy asks for; it is made at once.",
                 this::approve);
-        step(table, "reject", Verb.APPROVE, "Declines it; the value is barred for a while.", this::reject);
+        step(table, "reject", Verb.APPROVE, "Declines it; the value is blocked for a while.", this::reject);
         step(table, "revert", Verb.ROLLBACK, "Takes a change of a policy back, and bars the value.", this::revert);
         table.add(Route.post(POLICY + "/pause", Permission.PUBLISH, "pausePolicy", this::pause)
                 .needs(Verb.RELEASE)

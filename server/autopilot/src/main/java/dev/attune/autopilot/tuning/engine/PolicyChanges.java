@@ -223,6 +223,6 @@ public final class PolicyChanges {
     public void run(TransactionBuilder transaction) {
         KeyspaceClient.Done done = services.reads().run(transaction.txn());
         if (!done.succeeded())
-            throw new AttuneException(ErrorCode.CONFLICT, "The policy went on meanwhile (expected: repeat).");
+            throw new AttuneException(ErrorCode.CONFLICT, "The policy was modified concurrently. Try again.");
     }
 }

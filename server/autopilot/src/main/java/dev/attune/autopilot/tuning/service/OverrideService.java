@@ -183,7 +183,7 @@ public final class OverrideService {
     private void done(TransactionBuilder transaction) {
         KeyspaceClient.Done done = services.reads().run(transaction.txn());
         if (!done.succeeded())
-            throw new AttuneException(ErrorCode.CONFLICT, "The policy went on meanwhile (expected: repeat).");
+            throw new AttuneException(ErrorCode.CONFLICT, "The policy was modified concurrently. Try again.");
     }
 
     private long now() {

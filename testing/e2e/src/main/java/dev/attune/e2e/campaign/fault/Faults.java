@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does each kind of harm and heals it again. Several may be under way at a time, each by a thread of its own; one node's
+ * Does each kind of harm and heals it again. Several may be in progress at a time, each by a thread of its own; one node's
  * process and disk are harmed by one at a time.
  */
 final class Faults {

@@ -29,10 +29,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -152,16 +155,27 @@ public final class AttuneClient implements AutoCloseable {
         return session.clusterId();
     }
 
-    /** Closes the connection. Pending calls fail. */
+    /** Closes the connection. Pending calls fail. Waits up to a second for the node to learn that the instance stops. */
     @Override
     public void close() {
         ticker.close();
+        awaitBriefly(session.closeStreams());
         session.close();
         dispatcher.close();
         disk.shutdown();
         try {
             // Let the offline cache be written, because the next start may need the newest configuration.
             disk.awaitTermination(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void awaitBriefly(CompletableFuture<Void> done) {
+        try {
+            done.get(1, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            // The node then treats the instance like one that has lost its connection.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

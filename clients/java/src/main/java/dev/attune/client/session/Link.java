@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Nothing is sent while responses are being dispatched, so that the requests that they trigger are batched too.
  */
 final class Link implements Connector.Receiver {
+    // Heartbeats use the id 0.
+    private static final long LAST_PING_ID = 1;
+
     private final URI endpoint;
     private final Owner owner;
     private final LongSupplier nanoClock;
@@ -33,6 +36,7 @@ final class Link implements Connector.Receiver {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean sending = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private volatile boolean collecting;
     private volatile boolean handingOut;
     private volatile Connector.@Nullable Connection connection;
@@ -272,7 +276,9 @@ final class Link implements Connector.Receiver {
             staleSinceNanos = ageNanos == 0 ? OptionalLong.empty() : OptionalLong.of(heardNanos - ageNanos);
         } else if (frame instanceof ServerFrame.Failure notice && notice.id() == SessionProtocol.PREDECESSORS_ID) {
             predecessors = List.of(notice.message().split(",", -1));
-        } else if (!(frame instanceof ServerFrame.Pong)) {
+        } else if (frame instanceof ServerFrame.Pong pong) {
+            if (pong.id() == LAST_PING_ID) drained.complete(null);
+        } else {
             owner.frame(this, frame);
         }
     }
@@ -282,8 +288,15 @@ final class Link implements Connector.Receiver {
         close(reason);
     }
 
+    /** Completes when the node has handled every frame that was sent so far, or the link has closed. Call it once, before closing. */
+    CompletableFuture<Void> drain() {
+        send(new ClientFrame.Ping(LAST_PING_ID));
+        return drained;
+    }
+
     void close(String reason) {
         if (!closed.compareAndSet(false, true)) return;
+        drained.complete(null);
         Connector.Connection open = connection;
         if (open != null) open.close();
         owner.lost(this, reason);

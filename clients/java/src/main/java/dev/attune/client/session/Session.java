@@ -356,15 +356,27 @@ public final class Session implements AutoCloseable {
         return isConnected() ? Optional.empty() : Optional.ofNullable(refusal);
     }
 
+    /**
+     * Closes all streams, so that a rollout can tell an orderly shutdown from a crash. Completes when the node has seen
+     * that. {@link #close()} would discard the frames that are still queued.
+     */
+    public CompletableFuture<Void> closeStreams() {
+        boolean hadStreams = streamIds.get() > 0;
+        List.copyOf(streams).forEach(this::close);
+        Link current = link;
+        return hadStreams && current != null && current.isReady()
+                ? current.drain()
+                : CompletableFuture.completedFuture(null);
+    }
+
     @Override
     public void close() {
+        List.copyOf(streams).forEach(this::close);
         Link current;
         synchronized (this) {
             closed = true;
             current = link;
         }
-        // Lets a rollout tell an orderly shutdown from a crash.
-        List.copyOf(streams).forEach(this::close);
         dialer.close();
         move.closeRetired();
         if (current != null) current.close("client is closed");

@@ -99,6 +99,7 @@ public final class InstanceService {
      * @param instances the number of instances that reported which keys they read
      */
     public record Unused(int instances, List<Key> keys) {
+        /** A config key and the file that defines it. */
         public record Key(Coordinate file, String key) {}
     }
 

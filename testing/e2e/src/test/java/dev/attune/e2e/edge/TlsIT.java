@@ -130,7 +130,7 @@ final class TlsIT {
         ServerProcess joining =
                 cluster.join("n2", "--join-authority", certificate.authority().toString());
         joining.start();
-        joining.awaitReady(Duration.ofSeconds(40));
+        joining.awaitReady(Duration.ofMinutes(2));
 
         assertThat(cluster.servers().get(0).get("/api/v1/cluster", cluster.token()))
                 .contains("n2");

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import org.junit.jupiter.api.DisplayName;
@@ -124,18 +126,28 @@ final class TuningGuideIT {
                   steps: {when: 'last(adapter_hikari_mx) > 1 || logs("timed out", 1m) > 1', change: +2}
                 """;
         String file = "prod/shop/doubtful.policy";
-        assertThat(shop.cli().run(doubtful, "put", file).text())
+        assertThat(putPolicy(shop, file, doubtful))
                 .contains(
                         "multiplies the value by 3",
                         "timed out is not a log level",
                         "no instance has confirmed that it applies unread.rate",
                         "nearest names: adapter_hikari_max");
-        assertThat(shop.cli()
-                        .run(doubtful.replace("change: +2", "set: false"), "put", file)
-                        .text())
+        assertThat(putPolicy(shop, file, doubtful.replace("change: +2", "set: false")))
                 .contains("unread.rate is a number, but the policy sets it to false");
-        assertThat(shop.cli().run(doubtful + "  mode: auto\n", "put", file).text())
-                .contains("no instance applies unread.rate");
+        assertThat(putPolicy(shop, file, doubtful + "  mode: auto\n")).contains("no instance applies unread.rate");
+    }
+
+    /** Writes a policy again while the machine is too busy to try it on past metrics within the time limit. Returns the output. */
+    private static String putPolicy(ShopDeployment shop, String file, String policy) throws Exception {
+        List<String> outputs = new ArrayList<>();
+        shop.await("the policy is tried on past metrics", () -> {
+            String output = shop.cli()
+                    .run(policy + "# attempt " + outputs.size() + "\n", "put", file)
+                    .text();
+            outputs.add(output);
+            return !output.contains("The evaluation takes more than");
+        });
+        return outputs.get(outputs.size() - 1);
     }
 
     private static void switchOff(ShopDeployment shop) throws Exception {

@@ -118,7 +118,7 @@ public final class Diagnosis {
         if (!answering.contains(member)) {
             problem(
                     "member-silent",
-                    id + " does not respond at " + orEmpty(member.info().peerAddress()) + ".",
+                    id + " does not answer at " + orEmpty(member.info().peerAddress()) + ".",
                     "Start it, or look at its log and the network."
                             // Replacing a member needs a majority.
                             + (hasLeader() && !isReplica(member)

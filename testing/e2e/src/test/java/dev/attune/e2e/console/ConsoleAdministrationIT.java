@@ -46,7 +46,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
             browser.write("hi");
             browser.release();
             browser.sees("Released.");
-            assertThat(config.getString("greeting", "")).isEqualTo("hi");
+            awaitValue(config, "greeting", "hi");
         }
     }
 
@@ -147,7 +147,8 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.confirm("Release to mixed");
         browser.sees("Released.");
 
-        assertThat(browser.text()).contains("Roll back").doesNotContain("Delete file");
+        browser.sees("Roll back");
+        assertThat(browser.text()).doesNotContain("Delete file");
         assertThat(api("GET", "envs/mixed/apps/shop/files", "").findValuesAsText("file"))
                 .containsExactlyInAnyOrder("a.yaml", "k.jks");
         assertThat(download("envs/mixed/apps/shop/files/k.jks")).isEqualTo(keystore.buffer);

@@ -118,7 +118,8 @@ class ConsoleEditingIT extends ConsoleFixture {
 
         awaitContent(path, "a=1\nb=1\ntimeout=5\n");
 
-        browser.turnTo(path);
+        // The open page can still show the previous release.
+        browser.open(path);
         addKey("retries", "5");
         server.put("prod", "twice", "a.properties", "retries=60\na=1\nb=1\ntimeout=5\n");
         browser.click("Merge");
@@ -179,7 +180,7 @@ class ConsoleEditingIT extends ConsoleFixture {
             browser.confirm("Release to prod");
             browser.sees("Released.");
 
-            assertThat(instance.getString("password", "")).isEqualTo("second-password");
+            awaitValue(instance, "password", "second-password");
             assertThat(download(path)).asString(StandardCharsets.UTF_8).startsWith("password={sealed:");
         }
     }
@@ -223,7 +224,8 @@ class ConsoleEditingIT extends ConsoleFixture {
                 .setFiles(Files.write(directory.resolve("local"), content));
         browser.release();
         browser.sees("Released.");
-        browser.turnTo(path);
+        // The open page can still show the previous release.
+        browser.open(path);
         browser.click("More actions");
         assertThat(browser.page()
                         .waitForDownload(() -> browser.click("Download"))
@@ -407,6 +409,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.confirm("Add to draft");
         browser.release();
         awaitContent(path, flags.formatted("ENABLED", "on", ", \"targeting\": " + split));
+        awaitSwitch("new.ui", true);
 
         browser.click("Feature flags");
         browser.click("All environments");
@@ -421,6 +424,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.release();
         awaitContent(
                 path, flags.formatted("ENABLED", "on", ", \"targeting\": {\"if\": [true, \"off\", " + split + "]}"));
+        awaitSwitch("new.ui", false);
 
         browser.click("Feature flags");
         browser.click("new.ui");
@@ -476,7 +480,7 @@ class ConsoleEditingIT extends ConsoleFixture {
     @Test
     void valueThatAnInstanceRejects_isNotCalledValid() throws Exception {
         server.put("voted", "shop", "a.properties", "size=1\n");
-        api("PUT", "envs/voted/settings", "{\"strategy\": \"checked\"}");
+        api("PUT", "envs/voted/settings", "{\"strategy\": \"checked\", \"voteSeconds\": 60}");
         try (Config instance = server.config("shop-1", "voted", "shop")) {
             instance.guard(change -> change.newValue("size").map(size -> "The pool is too large."));
             browser.open("envs/voted/apps/shop/files/a.properties");
@@ -557,6 +561,12 @@ class ConsoleEditingIT extends ConsoleFixture {
         assertThat(api("GET", applications + "shared/files/db.yaml/settings", "")
                         .path("tags"))
                 .hasSize(2);
+    }
+
+    /** Waits for the position of a flag's switch. After a release, the page briefly shows the previous one. */
+    private void awaitSwitch(String flag, boolean on) {
+        String selector = "[role=switch][aria-label='%s'][aria-checked=%s]".formatted(flag, on);
+        browser.page().locator(selector).waitFor();
     }
 
     private String openNewFile(String application, String content) {

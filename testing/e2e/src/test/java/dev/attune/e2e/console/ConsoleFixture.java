@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.client.config.Config;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.testkit.TestServer;
 import java.io.IOException;
@@ -80,6 +81,11 @@ abstract class ConsoleFixture {
     byte[] download(String path) throws IOException, InterruptedException {
         return rest().send("GET", "/api/v1/" + path, new byte[0], HttpResponse.BodyHandlers.ofByteArray())
                 .body();
+    }
+
+    /** Waits until an instance has a value. The console can report a release before the instances have applied it. */
+    static void awaitValue(Config instance, String key, String expected) {
+        await(key).atMost(Duration.ofMinutes(1)).until(() -> instance.getString(key, ""), expected::equals);
     }
 
     void awaitContent(String path, String expected) {

@@ -106,7 +106,7 @@ class ConsoleIT extends ConsoleFixture {
 
         browser.sees("Released.");
         assertThat(browser.clicks()).isLessThanOrEqualTo(4);
-        assertThat(INSTANCES).allMatch(each -> size(each).equals("17"));
+        awaitOnAllInstances("pool.size", "17");
         browser.click("History");
         browser.sees("pool full");
     }
@@ -336,8 +336,7 @@ class ConsoleIT extends ConsoleFixture {
 
         browser.sees("Released.");
         assertThat(browser.clicks()).isLessThanOrEqualTo(7);
-        assertThat(INSTANCES)
-                .allMatch(each -> each.getString("http.timeout", "").equals("9s"));
+        awaitOnAllInstances("http.timeout", "9s");
         assertThat(INSTANCES)
                 .allMatch(each ->
                         each.getString("new.key", "").equals("1") && size(each).equals("12"));
@@ -413,7 +412,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.release();
 
         browser.sees("Released.");
-        assertThat(INSTANCES).allMatch(each -> size(each).equals("19"));
+        awaitOnAllInstances("pool.size", "19");
     }
 
     @Test
@@ -428,14 +427,18 @@ class ConsoleIT extends ConsoleFixture {
         browser.release();
 
         browser.sees("Released.");
+        awaitOnAllInstances("pool.size", "18");
         assertThat(INSTANCES)
                 .allMatch(each -> each.getString("http.timeout", "").equals("5s"));
-        assertThat(INSTANCES).allMatch(each -> size(each).equals("18"));
     }
 
     private void find(String text) {
         browser.holds("document.activeElement.type === 'search'");
         browser.write(text);
+    }
+
+    private static void awaitOnAllInstances(String key, String expected) {
+        for (Config instance : INSTANCES) awaitValue(instance, key, expected);
     }
 
     private static String size(Config instance) {

@@ -14,6 +14,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Sets and removes the overrides that suspend automation: policy pauses, key pins and kill switches. An override for 0
@@ -148,25 +150,25 @@ public final class OverrideService {
                     ErrorCode.PERMISSION_DENIED, "This token may not release every file of the application.");
     }
 
-    /** Returns the stored kill switches, by scope. */
+    /** Returns the active kill switches, by scope. */
     public Map<String, ManualOverride> killSwitches(Principal caller) {
         caller.require(Permission.READ);
-        List<KeyValue> found = services.reads().range(TuneKeys.killSwitches(), ReadLevel.LINEARIZABLE);
-        Map<String, ManualOverride> set = new TreeMap<>();
-        found.forEach(each -> set.put(TuneKeys.scopeOfSwitch(each.key()), ManualOverride.decode(each.value())));
-        return set;
+        return readActive(TuneKeys.killSwitches(), TuneKeys::scopeOfSwitch);
     }
 
     /** Returns the active pins of an application, by key. */
     public Map<String, ManualOverride> pins(Principal caller, String environment, String application) {
         caller.requireReadable(environment, application, List.of());
-        List<KeyValue> found = services.reads().range(TuneKeys.pins(environment, application), ReadLevel.LINEARIZABLE);
-        Map<String, ManualOverride> set = new TreeMap<>();
-        found.forEach(each -> {
-            ManualOverride hold = ManualOverride.decode(each.value());
-            if (hold.holds(now())) set.put(TuneKeys.pinned(each.key()), hold);
-        });
-        return set;
+        return readActive(TuneKeys.pins(environment, application), TuneKeys::pinned);
+    }
+
+    private Map<String, ManualOverride> readActive(KeyRange range, Function<Bytes, String> nameOfKey) {
+        Map<String, ManualOverride> active = new TreeMap<>();
+        for (KeyValue each : services.reads().range(range, ReadLevel.LINEARIZABLE)) {
+            ManualOverride override = ManualOverride.decode(each.value());
+            if (override.holds(now())) active.put(nameOfKey.apply(each.key()), override);
+        }
+        return active;
     }
 
     private ManualOverride hold(Principal caller, long seconds, String why) {

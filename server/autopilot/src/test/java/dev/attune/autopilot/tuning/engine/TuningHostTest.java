@@ -205,6 +205,16 @@ class TuningHostTest {
     }
 
     @Test
+    void expiredKillSwitch_isNotListed() {
+        bed.holds.switchOff(TuningFixture.ANA, "prod", "", 100, "");
+        bed.holds.switchOff(TuningFixture.ANA, "dev", "", 0, "");
+        assertThat(bed.holds.killSwitches(TuningFixture.ANA)).containsOnlyKeys("dev", "prod");
+
+        bed.steps(host, 11);
+        assertThat(bed.holds.killSwitches(TuningFixture.ANA)).containsOnlyKeys("dev");
+    }
+
+    @Test
     void theTimeline_foldsRepeatedRefusals() {
         policy(TuningFixture.POLICY);
         bed.holds.switchOff(TuningFixture.ANA, "prod", "", 0, "");

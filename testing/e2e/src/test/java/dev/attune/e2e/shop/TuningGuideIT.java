@@ -70,12 +70,8 @@ final class TuningGuideIT {
         assertThat(explained).contains("changes " + POOL + " from 2", "as the goal is missed", "predicts");
         assertThat(shop.cli().ok("", "tune", "status", ShopDeployment.APPLICATION, "--since", "1m"))
                 .contains("goal 0.05", "value │");
-        assertThat(shop.cli()
-                        .ok(
-                                shop.cli().ok("", "get", "prod/shop/pool.policy") + "# again\n",
-                                "put",
-                                "prod/shop/pool.policy"))
-                .contains("it would have made");
+        String policy = shop.cli().ok("", "get", "prod/shop/pool.policy");
+        assertThat(putPolicy(shop, "prod/shop/pool.policy", policy)).contains("it would have made", "released");
         shop.cli().ok("", "tune", "pause", "prod/shop/pool");
         shop.load().begin(new ShopLoad.Demand("light", 8, 0.05));
     }

@@ -130,7 +130,7 @@ public final class SecretMarks {
             InvalidDocumentException failure, String file, Format format) {
         return format.isAllowedFor(file)
                 ? failure.and("to store the file as it is, without keys, set its format: --format " + format.word()
-                        + " (an option of attune put and attune settings file), or in a folder's attune.json")
+                        + " (an option of attune put and attune file settings), or in a folder's attune.json")
                 : failure;
     }
 

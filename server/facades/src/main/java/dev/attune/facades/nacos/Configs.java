@@ -175,7 +175,7 @@ final class Configs {
     /** Nacos has no parameter for the format, so advice to set it must name the command. */
     private static AttuneException addCommand(Coordinate file, InvalidDocumentException invalid) {
         String command =
-                "attune settings file " + String.join("/", file.environment(), file.application(), file.file());
+                "attune file settings " + String.join("/", file.environment(), file.application(), file.file());
         return new AttuneException(
                 invalid.code(),
                 String.valueOf(invalid.getMessage()).replace(": --format ", ": " + command + " --format "),

@@ -15,7 +15,7 @@ final class UnsupportedFields {
     /** The alternative for each field. */
     private static final Map<String, String> ALL = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "encryptedDataKey", "values written as {secret}value, which the server encrypts",
-            "schema", "a JSON Schema, see attune settings file --help",
+            "schema", "a JSON Schema, see attune file settings --help",
             "grayName", CANARY,
             "grayRuleExp", CANARY,
             "export", "attune export",

@@ -203,7 +203,7 @@ final class NacosHttpTest {
                 .contains("'group' is not present");
         assertThat(publish("a.json", "{"))
                 .startsWith("400 line 1")
-                .contains("attune settings file prod/orders/a.json --format text");
+                .contains("attune file settings prod/orders/a.json --format text");
         assertThat(nacos.call("POST", LISTENER, "accessToken=admin&Listening-Configs=a%02b", FORM))
                 .startsWith("400");
         assertThat(nacos.call("POST", LISTENER, "Listening-Configs=%zz", FORM)).startsWith("400");

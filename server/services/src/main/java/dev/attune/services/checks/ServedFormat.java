@@ -112,7 +112,7 @@ public final class ServedFormat {
                     ErrorCode.FAILED_PRECONDITION,
                     "Nacos clients parse " + snapshot.file() + " as " + served.word() + ", but its format is "
                             + snapshot.format().word()
-                            + ", so its keys could be misread (expected: attune settings file FILE --format "
+                            + ", so its keys could be misread (expected: attune file settings FILE --format "
                             + served.word() + " first)");
     }
 

@@ -52,7 +52,7 @@ final class MirrorTest extends SharedNodeFixture {
             assertThat(ok(mirror)).contains("deleted " + environment + "/G/notes");
 
             nacos.rows.add(new Row("a_b", "twice.yaml", "yaml", "a: 1\na: 2\n"));
-            assertThat(exits(2, mirror)).contains("--format text", "attune settings file");
+            assertThat(exits(2, mirror)).contains("--format text", "attune file settings");
             ok("settings file " + environment + "/G/twice.yaml --format text");
             ok(mirror);
             assertThat(ok("get " + environment + "/G/twice.yaml")).isEqualTo("a: 1\na: 2\n");

@@ -265,6 +265,8 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
             <argLine>${attune.test.jvmFlags}</argLine>
+            <!-- Without a UTF-8 locale, a JVM can use only ASCII in file names. -->
+            <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <groups>${attune.test.groups}</groups>
             <excludedGroups>${attune.test.excludedGroups}</excludedGroups>
@@ -279,6 +281,7 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <configuration>
             <argLine>${attune.test.jvmFlags}</argLine>
+            <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <includes><include>${attune.it.includes}</include></includes>
             <excludes><exclude>${attune.it.excludes}</exclude></excludes>

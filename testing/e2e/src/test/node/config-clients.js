@@ -1,6 +1,7 @@
 // Runs one unmodified client. Arguments: the client, API URL, the client's port, token. Prints "passed" unless a check fails.
 const assert = require('node:assert/strict');
 const { spawn } = require('node:child_process');
+const { subscribe } = require('node:diagnostics_channel');
 const { once } = require('node:events');
 const http = require('node:http');
 const path = require('node:path');
@@ -48,9 +49,15 @@ const clients = {
 
   async apollo() {
     await release('billing', 'application.properties', 'size=1');
+    let polls = 0;
+    subscribe('http.client.response.finish', ({ request }) => {
+      if (request.path.startsWith('/notifications/')) polls++;
+    });
     const namespace = require('ctrip-apollo')({ host: url, appId: 'billing' }).namespace();
     await namespace.ready();
     assert.equal(namespace.get('size'), '1');
+    // This client discards its first notification, so it misses a release that overtakes its first poll.
+    await until('the first poll', () => polls > 0);
     await release('billing', 'application.properties', 'size=2');
     await until('the change', () => namespace.get('size') === '2');
     const options = { configServerUrl: url, appId: 'billing', clusterName: 'default', apolloEnv: 'PRO', token };

@@ -97,7 +97,7 @@ final class AttuneCliTest {
         assertThat(run("port=1", "put", "prod/orders/app.properties")).isZero();
 
         assertThat(err())
-                .contains("needs a restart on 1 of 2 instances: port (Tomcat)", "effect unknown on 1 instances")
+                .contains("needs a restart on 1 of 2 instances: port (Tomcat)", "effect unknown on 1 of 2 instances")
                 .contains("updated; a restart may be needed on 1 of 2 instances: path");
     }
 

@@ -99,7 +99,7 @@ final class ReleaseWarnings {
         groups.forEach((heading, keys) -> lines.add(heading + ": " + KeyEffectText.join(keys)));
 
         int unknown = outcome.keysUnknown();
-        if (unknown > 0) lines.add("effect unknown on " + unknown + " instances that do not report key statuses");
+        if (unknown > 0) lines.add("effect unknown on " + unknown + " of " + all + " instances: no key statuses");
         int open = all - outcome.applied() - outcome.rejected();
         if (open > 0) lines.add("no report yet from " + open + " of " + all + " instances; see attune instances");
         return lines;

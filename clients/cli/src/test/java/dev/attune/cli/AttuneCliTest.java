@@ -38,7 +38,7 @@ final class AttuneCliTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final Map<String, String> environment = new HashMap<>();
 
-    private volatile int level = 3;
+    private volatile int level = 4;
     private volatile boolean recordsNameLookups;
 
     @TempDir

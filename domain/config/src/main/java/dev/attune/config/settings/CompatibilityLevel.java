@@ -7,11 +7,12 @@ import java.util.Locale;
 
 /**
  * The version of Attune whose defaults a cluster uses. A new cluster has the newest level. An upgraded cluster keeps its
- * level until an administrator raises it. Level 0 is the versions up to 26f2b12, level 1 is 7b562636, and level 2 is 1cd661d2.
+ * level until an administrator raises it. Level 0 is the versions up to 26f2b12, level 1 is 7b562636, level 2 is 1cd661d2,
+ * and level 3 is 0b4cc7c4.
  */
 public record CompatibilityLevel(int number) {
     /** The level of this version. */
-    public static final CompatibilityLevel NEWEST = new CompatibilityLevel(3);
+    public static final CompatibilityLevel NEWEST = new CompatibilityLevel(4);
 
     /** Everything that depends on the level. Code asks {@link #enables}, and never compares numbers. */
     public enum Behavior {
@@ -82,6 +83,7 @@ public record CompatibilityLevel(int number) {
         AUTHORS_NEED_OTHERS(
                 3,
                 "The author of a commit or a promoted release cannot approve it, and no author can skip approved stages."),
+        AGENTS_TAKE_TURNS(4, "From their next start, agents with --health reload one host at a time."),
         ;
 
         private final int since;

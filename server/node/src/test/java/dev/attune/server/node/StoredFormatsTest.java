@@ -143,14 +143,14 @@ final class StoredFormatsTest {
                         .filteredOn(each -> each.name().equals("yaml-tags-refused"))
                         .flatExtracting(LevelPreview.Behavior::affected)
                         .containsExactly("prod/orders/default/application.yaml");
-                if (start == 1) levels.set(ada, 3);
+                if (start == 1) levels.set(ada, 4);
                 levels.set(ada, 2);
             }
             assertThat(Files.readString(identity).equals(unmarked)).isEqualTo(start == 0);
         }
 
-        Files.writeString(identity, Files.readString(identity).replace("format 3", "format 4"));
-        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 3");
+        Files.writeString(identity, Files.readString(identity).replace("format 4", "format 5"));
+        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 4");
     }
 
     private static String value(KeyspaceClient reads, String key) throws Exception {

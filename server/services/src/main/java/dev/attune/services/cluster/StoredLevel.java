@@ -7,8 +7,8 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.keyspace.ClusterFeature;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The record of the cluster's {@link CompatibilityLevel}: its number, in decimal. */
@@ -19,6 +19,9 @@ public final class StoredLevel {
 
     /** The level of 7b562636, the last version that stored none. */
     private static final int LAST_UNSTORED = 1;
+
+    /** The first format that was recorded. */
+    private static final int FIRST_FORMAT = 3;
 
     private StoredLevel() {}
 
@@ -53,8 +56,11 @@ public final class StoredLevel {
                 .reduce(read(store).number(), Math::max);
     }
 
-    /** Returns the write after which earlier versions refuse the nodes' data directories. */
-    public static Operation ruleOutDowngrade() {
-        return Operation.Put.of(FORMAT_KEY, Bytes.utf8(Integer.toString(ClusterFeature.SUPPORTED_LEVEL)));
+    /** Returns the write for a new level, after which versions without that level or an earlier, higher one refuse the data directories. */
+    public static Optional<Operation> ruleOutDowngrade(Function<KeyRange, List<KeyValue>> store, int level) {
+        int present = readFormat(store);
+        if (level <= present && present < FIRST_FORMAT) return Optional.empty();
+        int format = Math.max(FIRST_FORMAT, Math.max(present, level));
+        return Optional.of(Operation.Put.of(FORMAT_KEY, Bytes.utf8(Integer.toString(format))));
     }
 }

@@ -35,13 +35,14 @@ public enum ClusterFeature {
     DEPARTURES(3, "A rollout that drops or replaces instances"),
     VOTE_QUERIES(3, "A vote outside a rollout"),
     APPLICATION_APPROVALS(3, "An approval rule for an application"),
+    FOURTH_LEVEL(4, "Compatibility level 4"),
     ;
 
     /**
-     * The level of this version; the last released one is 2. The first feature that is added after a release raises it. A member that
+     * The level of this version; the last released one is 3. The first feature that is added after a release raises it. A member that
      * announces none has level 0.
      */
-    public static final int SUPPORTED_LEVEL = 3;
+    public static final int SUPPORTED_LEVEL = 4;
 
     private final int level;
     private final String subject;

@@ -78,11 +78,17 @@ public final class LevelService {
         caller.require(Permission.ADMIN);
         if (level < 0 || level > NEWEST)
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "level: " + level + " (expected: 0.." + NEWEST + ")");
-        store.requireFeature(level == NEWEST ? ClusterFeature.THIRD_LEVEL : ClusterFeature.COMPATIBILITY_LEVEL);
-        int current = readLatest().number();
+        store.requireFeature(
+                switch (level) {
+                    case 0, 1, 2 -> ClusterFeature.COMPATIBILITY_LEVEL;
+                    case 3 -> ClusterFeature.THIRD_LEVEL;
+                    default -> ClusterFeature.FOURTH_LEVEL;
+                });
+
         List<Operation> writes = new ArrayList<>();
         writes.add(StoredLevel.put(new CompatibilityLevel(level)));
-        if (level > current || current == NEWEST) writes.add(StoredLevel.ruleOutDowngrade());
+        StoredLevel.ruleOutDowngrade(range -> store.range(range, ReadLevel.LINEARIZABLE), level)
+                .ifPresent(writes::add);
         writes.add(audit.record(caller.name(), "cluster.level", "", "level " + level));
         store.run(new Operation.Txn(List.of(), writes, List.of()));
         return new LevelInfo(level, NEWEST);

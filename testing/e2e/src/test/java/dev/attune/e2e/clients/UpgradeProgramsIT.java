@@ -97,7 +97,7 @@ final class UpgradeProgramsIT {
             node.useRelease(lib);
             node.start();
             node.awaitExit(TIMEOUT);
-            assertThat(Files.readString(node.log())).contains("data format 3, which needs a later version of Attune");
+            assertThat(Files.readString(node.log())).contains("data format 4, which needs a later version of Attune");
         }
     }
 
@@ -109,11 +109,11 @@ final class UpgradeProgramsIT {
         boolean wasFirstLevel = level == 0;
         assertThat(cli.runOrFail("cluster", "doctor")).contains("attune cluster level");
         String preview = cli.runOrFail("cluster", "level");
-        assertThat(preview).contains("Level 3:", "cannot be downgraded");
+        assertThat(preview).contains("Level 4:", "cannot be downgraded");
         if (level < 2) assertThat(preview).contains("Level 2:", "prod/shop/default/application.properties");
         if (wasFirstLevel) assertThat(preview).contains("prod/flags/default/flags.json", "token programs");
 
-        assertThat(cli.runOrFail("cluster", "level", "3")).contains("can no longer be downgraded");
+        assertThat(cli.runOrFail("cluster", "level", "4")).contains("can no longer be downgraded");
 
         assertThat(current.run("env", "--env=prod", "--app=shop").code()).isNotZero();
         Map<String, String> changed = sendRequests();

@@ -21,6 +21,7 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
     private static final int NAMED_KEYS_MAX = 3;
     private static final String ABSTAINS = "abstains: ";
     private static final String BASELINE = "before the restart: ";
+    private static final String UNCHECKED = "not checked: ";
 
     /** The outcome of the directive. The ordinal is the wire number. */
     public enum Kind {
@@ -90,6 +91,23 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
     /** Returns the health that was given to {@link #needRestart}, given a stored reason; empty for any other reason. */
     public static Optional<String> findBaseline(String reason) {
         return reason.startsWith(BASELINE) ? Optional.of(reason.substring(BASELINE.length())) : Optional.empty();
+    }
+
+    /** Returns this response with a note on what could not be checked after a restart. An empty note changes nothing. */
+    public Answer withUnchecked(String note) {
+        return note.isEmpty() ? this : new Answer(kind, rollout, step, (reason + " " + UNCHECKED + note).strip());
+    }
+
+    /** Returns the note that was given to {@link #withUnchecked}, given a stored reason. */
+    public static Optional<String> findUnchecked(String reason) {
+        int start = reason.indexOf(UNCHECKED);
+        return start < 0 ? Optional.empty() : Optional.of(reason.substring(start + UNCHECKED.length()));
+    }
+
+    /** Returns a reason without the note of {@link #withUnchecked}. */
+    public static String withoutUnchecked(String reason) {
+        int start = reason.indexOf(UNCHECKED);
+        return start < 0 ? reason : reason.substring(0, start).strip();
     }
 
     /**

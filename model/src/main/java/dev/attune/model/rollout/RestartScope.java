@@ -9,7 +9,9 @@ public enum RestartScope {
     /** Also instances on which a key of the latest change is not live. */
     CHANGED,
     /** Also instances on which a key of an earlier change is not live. */
-    PENDING;
+    PENDING,
+    /** Every restartable instance, whatever the statuses of its keys. */
+    ALL;
 
     /** Returns whether this scope restarts an instance whose narrowest scope is {@code need}. */
     public boolean includes(RestartScope need) {

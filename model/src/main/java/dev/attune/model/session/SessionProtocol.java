@@ -44,9 +44,17 @@ public final class SessionProtocol {
     /** The subprotocol that adds the directive {@code DRY_RUN} and the baselines of restarts to {@link #SUBPROTOCOL_RESTARTS}. */
     public static final String SUBPROTOCOL_DRY_RUNS = "attune.v1.dry-runs";
 
+    /** The subprotocol that adds forced restarts and notes on what a restart left unchecked to {@link #SUBPROTOCOL_DRY_RUNS}. */
+    public static final String SUBPROTOCOL_OUTCOMES = "attune.v1.outcomes";
+
     /** All subprotocols, the preferred one first. */
     public static final List<String> SUBPROTOCOLS = List.of(
-            SUBPROTOCOL_DRY_RUNS, SUBPROTOCOL_RESTARTS, SUBPROTOCOL_KEY_STATUS, SUBPROTOCOL_AS_WRITTEN, SUBPROTOCOL);
+            SUBPROTOCOL_OUTCOMES,
+            SUBPROTOCOL_DRY_RUNS,
+            SUBPROTOCOL_RESTARTS,
+            SUBPROTOCOL_KEY_STATUS,
+            SUBPROTOCOL_AS_WRITTEN,
+            SUBPROTOCOL);
 
     /** The maximum size of a client frame. The largest file fits into one frame. */
     public static final int CLIENT_FRAME_BYTES_MAX = 3 * 1024 * 1024;
@@ -105,6 +113,16 @@ public final class SessionProtocol {
 
     /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_RESTARTS}. */
     public static boolean hasRestarts(@Nullable String subprotocol) {
-        return SUBPROTOCOL_RESTARTS.equals(subprotocol) || SUBPROTOCOL_DRY_RUNS.equals(subprotocol);
+        return SUBPROTOCOL_RESTARTS.equals(subprotocol) || hasDryRuns(subprotocol);
+    }
+
+    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_DRY_RUNS}. */
+    public static boolean hasDryRuns(@Nullable String subprotocol) {
+        return SUBPROTOCOL_DRY_RUNS.equals(subprotocol) || hasOutcomes(subprotocol);
+    }
+
+    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_OUTCOMES}. */
+    public static boolean hasOutcomes(@Nullable String subprotocol) {
+        return SUBPROTOCOL_OUTCOMES.equals(subprotocol);
     }
 }

@@ -101,7 +101,8 @@ final class ConfigFeed extends Stream {
         this.decisions = new DecisionQueue(resources.listeners());
         this.current = ConfigSnapshot.none(files, resources.layers());
         this.offered = current;
-        this.restarts = new RestartPart(instance.canRestart(), role, reporter, decisions, this::applyDeferred);
+        this.restarts = new RestartPart(
+                instance.canRestart(), role, reporter, decisions, this::applyDeferred, this::supportsOutcomes);
         this.rollouts = new RolloutPart(
                 voting,
                 restarts,

@@ -6,7 +6,7 @@ import java.util.Optional;
 public interface RestartCheck {
     /**
      * Returns a short description of the health of this process, which is about to be restarted. The server stores and shows the text,
-     * so it must contain no secret. It is ignored after five seconds, or if this method throws.
+     * so it must contain no secret. It is ignored after 20 seconds, or if this method throws.
      */
     String describeHealth() throws InterruptedException;
 
@@ -17,4 +17,11 @@ public interface RestartCheck {
      * @return the reason why the restart has failed, or empty if it has succeeded
      */
     Optional<String> awaitRecovery(String before) throws InterruptedException;
+
+    /** Returns what a successful {@link #awaitRecovery} could not check, for the rollout's result; empty if it checked everything. */
+    default Optional<String> describeUnchecked(String before) {
+        return before.isEmpty()
+                ? Optional.of("health was not compared: it is unknown for the previous process")
+                : Optional.empty();
+    }
 }

@@ -4,11 +4,14 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +29,19 @@ final class RestartPart {
     // all programs together.
     private static final Duration EXPECTED_DIRECTIVE_WAIT = Duration.ofSeconds(60);
 
-    private static final Duration BASELINE_TIMEOUT = Duration.ofSeconds(5);
+    // By default, a rollout waits 30 seconds for the response.
+    private static final Duration BASELINE_TIMEOUT = Duration.ofSeconds(20);
 
     private final boolean restartable;
     private final SubscriptionRole role;
     private final Reporter reporter;
     private final Executor decisions;
     private final Consumer<ConfigChange> apply;
+    private final BooleanSupplier sendsNotes;
+    // The rollouts that restart this very process whatever its keys say. The next process knows none of them.
+    private final Set<Long> forcing = new HashSet<>();
+    // Whether the directive that is being handled belongs to one of those.
+    private boolean forced;
     private volatile @Nullable Runnable shutdown;
     private volatile @Nullable RestartCheck check;
     // Hides secrets in the reason of a failed check.
@@ -42,18 +51,25 @@ final class RestartPart {
     // Incremented to cancel the wait for a directive.
     private long waits;
 
-    /** @param apply applies a deferred change */
+    /**
+     * Creates the part.
+     *
+     * @param apply applies a deferred change
+     * @param sendsNotes whether the node understands {@link Answer#withUnchecked}
+     */
     RestartPart(
             boolean restartable,
             SubscriptionRole role,
             Reporter reporter,
             Executor decisions,
-            Consumer<ConfigChange> apply) {
+            Consumer<ConfigChange> apply,
+            BooleanSupplier sendsNotes) {
         this.restartable = restartable;
         this.role = role;
         this.reporter = reporter;
         this.decisions = decisions;
         this.apply = apply;
+        this.sendsNotes = sendsNotes;
     }
 
     /** Returns whether a restart ends this process. */
@@ -85,12 +101,22 @@ final class RestartPart {
                     .orTimeout(BASELINE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .exceptionally(unknown -> answer);
         if (health != null && directive.kind() == Directive.Kind.RESTART && answer.kind() == Answer.Kind.APPLIED)
-            checked = callInBackground(() -> health.awaitRecovery(directive.baseline()))
-                    .exceptionally(failure -> Optional.of(Voting.describe(failure)))
-                    .thenApply(failure -> failure.map(
-                                    reason -> Answer.to(directive, Answer.Kind.FAILED, mask.apply(reason)))
-                            .orElse(answer));
+            checked = callInBackground(() -> verify(health, directive, answer))
+                    .exceptionally(failure -> fail(directive, Voting.describe(failure)));
         var unused = checked.thenAccept(say);
+    }
+
+    private Answer verify(RestartCheck health, Directive directive, Answer success) throws InterruptedException {
+        Optional<String> failure = health.awaitRecovery(directive.baseline());
+        if (failure.isPresent()) return fail(directive, failure.get());
+        String note = health.describeUnchecked(directive.baseline()).map(mask).orElse("");
+        if (!note.isEmpty())
+            LOG.log(System.Logger.Level.WARNING, "restarted by rollout " + directive.rollout() + ", but " + note);
+        return sendsNotes.getAsBoolean() ? success.withUnchecked(note) : success;
+    }
+
+    private Answer fail(Directive directive, String reason) {
+        return Answer.to(directive, Answer.Kind.FAILED, mask.apply(reason));
     }
 
     private static <T> CompletableFuture<T> callInBackground(Callable<T> task) {
@@ -120,7 +146,9 @@ final class RestartPart {
     /** Returns the narrowest scope that restarts this instance now. */
     RestartScope findNeed() {
         if (deferred != null) return RestartScope.SUPERVISED;
-        return stopsProcess() ? reporter.findRestartNeed() : RestartScope.NONE;
+        if (!stopsProcess()) return RestartScope.NONE;
+        RestartScope need = reporter.findRestartNeed();
+        return forced && need == RestartScope.NONE ? RestartScope.ALL : need;
     }
 
     /** Returns {@code change} merged with the deferred change, which it replaces. */
@@ -150,6 +178,8 @@ final class RestartPart {
     /** Applies the deferred change if the directive allows it, or else keeps it until the instance's turn. */
     void directed(Directive directive) {
         boolean switches = directive.kind() == Directive.Kind.COMMIT || directive.kind() == Directive.Kind.REVERT;
+        if (switches && directive.restarts() == RestartScope.ALL) forcing.add(directive.rollout());
+        forced = forcing.contains(directive.rollout());
 
         if (switches && directive.restarts() != RestartScope.NONE) waits++;
         else if (switches || directive.kind() == Directive.Kind.RESTART) applyDeferred();

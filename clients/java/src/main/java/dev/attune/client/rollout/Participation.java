@@ -197,6 +197,9 @@ public final class Participation<S> {
 
     /** A supervisor has not applied the active state yet, so an earlier failure says nothing about it. */
     private boolean waitsForRestart(Directive directive) {
+        // This process started with the values that the rollback restores.
+        if (restartNeed == RestartScope.ALL && directive.kind() == Directive.Kind.REVERT && !changedSinceStart)
+            return false;
         return directive.restarts().includes(restartNeed)
                 && (restartNeed == RestartScope.SUPERVISED
                         || (failed.isEmpty() && vetoed.isEmpty() && refusal.isEmpty()));

@@ -35,6 +35,9 @@ public interface Connector {
         /** Reports that the node passes the health before a restart on to the next process. Called before any message, or never. */
         default void takesBaselines() {}
 
+        /** Reports that the node understands notes on what a restart left unchecked. Called before any message, or never. */
+        default void takesOutcomes() {}
+
         /** Returns whether handling the latest message may run application code, which could block. */
         default boolean mayBlock() {
             return true;

@@ -45,6 +45,7 @@ final class Link implements Connector.Receiver {
     private volatile boolean keyStatus;
     private volatile boolean restarts;
     private volatile boolean baselines;
+    private volatile boolean outcomes;
     private volatile List<String> predecessors = List.of();
     private volatile String nodeId = "";
     private volatile OptionalLong staleSinceNanos = OptionalLong.empty();
@@ -163,6 +164,15 @@ final class Link implements Connector.Receiver {
     @Override
     public void takesBaselines() {
         baselines = true;
+    }
+
+    @Override
+    public void takesOutcomes() {
+        outcomes = true;
+    }
+
+    boolean supportsOutcomes() {
+        return outcomes;
     }
 
     boolean supportsBaselines() {

@@ -67,6 +67,12 @@ public abstract class Stream {
         return on != null && on.supportsBaselines();
     }
 
+    /** Returns whether the node that the stream is open on understands notes on what a restart left unchecked. */
+    protected final boolean supportsOutcomes() {
+        Link on = openOn;
+        return on != null && on.supportsOutcomes();
+    }
+
     /** Returns whether the stream can continue in a restored cluster, whose revisions may be lower. */
     protected boolean survivesRestore() {
         return false;

@@ -92,7 +92,8 @@ public final class WebSocketConnector implements Connector {
             if (socket.subprotocol().equals(SessionProtocol.SUBPROTOCOL_AS_WRITTEN)) receiver.takesAsWritten();
             if (SessionProtocol.hasKeyStatus(socket.subprotocol())) receiver.takesKeyStatus();
             if (SessionProtocol.hasRestarts(socket.subprotocol())) receiver.takesRestarts();
-            if (SessionProtocol.SUBPROTOCOL_DRY_RUNS.equals(socket.subprotocol())) receiver.takesBaselines();
+            if (SessionProtocol.hasDryRuns(socket.subprotocol())) receiver.takesBaselines();
+            if (SessionProtocol.hasOutcomes(socket.subprotocol())) receiver.takesOutcomes();
             connected.complete(new Outbound(socket));
             socket.listen();
         } catch (IOException | RuntimeException | Error e) {

@@ -435,7 +435,7 @@ final class ServerSession implements ClientFrame.Handler {
             SessionInstance one = new SessionInstance(spec, entry, waiting, observes);
             present.put(frame.id(), one);
             boolean knowsRestarts = SessionProtocol.hasRestarts(socket.subProtocol());
-            boolean knowsDryRuns = SessionProtocol.SUBPROTOCOL_DRY_RUNS.equals(socket.subProtocol());
+            boolean knowsDryRuns = SessionProtocol.hasDryRuns(socket.subProtocol());
             Runnable start = () -> one.start(wanted, feed, knowsDryRuns ? voters.withDryRuns() : voters, knowsRestarts);
             if (throttle.admit(one, frame.resumeAfterRevision() > 0, () -> loop.runOnContext(go -> start.run())))
                 start.run();

@@ -177,7 +177,9 @@ public final class FileDurableLog implements DurableLog {
 
     private long begin(byte type, int kind, int bodyBytes) throws IOException {
         if (!writer.fits(bodyBytes)) {
+            long started = options.syncs().start();
             Segment next = writer.roll(state, written, bodyBytes);
+            options.syncs().stop(started);
             synchronized (state) {
                 state.segments.add(next);
             }
@@ -248,10 +250,10 @@ public final class FileDurableLog implements DurableLog {
         requireUsable();
         if (!writer.dirty()) return;
         try {
-            long begun = System.nanoTime();
+            long started = options.syncs().start();
             writer.sync();
-            options.onSync().accept(System.nanoTime() - begun);
             deleteDead();
+            options.syncs().stop(started);
         } catch (IOException | RuntimeException | Error e) {
             failure = e;
             throw e;

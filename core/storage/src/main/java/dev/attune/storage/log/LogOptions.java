@@ -1,7 +1,6 @@
 package dev.attune.storage.log;
 
 import dev.attune.consensus.BufferSizes;
-import java.util.function.LongConsumer;
 
 /**
  * The sizes of a {@link FileDurableLog}.
@@ -12,15 +11,9 @@ import java.util.function.LongConsumer;
  * @param bufferBytes the size of the write buffer; a full buffer is written without an fsync
  * @param cacheBytes the size limit of the cache of the newest records
  * @param payloadBytesMax the maximum size of a record's payload or a register's value
- * @param onSync receives the nanoseconds that each fsync took, on the writing thread
  */
 public record LogOptions(
-        int segmentBytes,
-        int reserveSegments,
-        int bufferBytes,
-        long cacheBytes,
-        int payloadBytesMax,
-        LongConsumer onSync) {
+        int segmentBytes, int reserveSegments, int bufferBytes, long cacheBytes, int payloadBytesMax, SyncTimer syncs) {
     public LogOptions {
         check("segmentBytes", segmentBytes, 4 << 10, 1 << 30);
         check("reserveSegments", reserveSegments, 0, 64);
@@ -31,11 +24,11 @@ public record LogOptions(
 
     /** Creates options without an fsync listener. */
     public LogOptions(int segmentBytes, int reserveSegments, int bufferBytes, long cacheBytes, int payloadBytesMax) {
-        this(segmentBytes, reserveSegments, bufferBytes, cacheBytes, payloadBytesMax, nanos -> {});
+        this(segmentBytes, reserveSegments, bufferBytes, cacheBytes, payloadBytesMax, new SyncTimer(nanos -> {}));
     }
 
-    public LogOptions withOnSync(LongConsumer listener) {
-        return new LogOptions(segmentBytes, reserveSegments, bufferBytes, cacheBytes, payloadBytesMax, listener);
+    public LogOptions withSyncTimer(SyncTimer timer) {
+        return new LogOptions(segmentBytes, reserveSegments, bufferBytes, cacheBytes, payloadBytesMax, timer);
     }
 
     /** 16 MiB segments with one in reserve, a 1 MiB buffer, a cache of up to 4 MiB, payloads up to 64 MiB. */

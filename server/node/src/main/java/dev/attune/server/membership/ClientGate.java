@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether this node refuses clients: because it was removed, is drained, or lacks an encryption key. Such a node is not ready,
+ * Decides whether this node refuses clients: because it was removed, is drained or stalled, or lacks an encryption key. Such a node is not ready,
  * closes its streams and accepts no sessions or subscriptions. It still replicates, votes and responds to other requests. Thread-safe.
  */
 public final class ClientGate {
@@ -30,6 +30,7 @@ public final class ClientGate {
     private final Runnable closeStreams;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile Optional<String> refusal = Optional.empty();
+    private volatile Optional<String> stall = Optional.empty();
     // Guarded by running.
     private int graceLeft;
 
@@ -51,7 +52,7 @@ public final class ClientGate {
 
     /** Returns why this node refuses clients; empty while it accepts them. */
     public Optional<String> refusal() {
-        return refusal;
+        return stall.or(() -> refusal);
     }
 
     /** Decides again, unless the last round is still running. Called once a second. */
@@ -90,9 +91,21 @@ public final class ClientGate {
                         + ". Copy their lines from the file secret-keys of " + holder + ".");
     }
 
-    private void setRefusal(Optional<String> reason) {
-        boolean refused = refusal.isPresent();
+    /** Sets the result of the {@link StallMonitor}. It takes effect even while a round waits for the state. */
+    public synchronized void setStall(Optional<String> reason) {
+        boolean refused = refusal().isPresent();
+        stall = reason;
+        announce(refused);
+    }
+
+    private synchronized void setRefusal(Optional<String> reason) {
+        boolean refused = refusal().isPresent();
         refusal = reason;
+        announce(refused);
+    }
+
+    private void announce(boolean refused) {
+        Optional<String> reason = refusal();
         if (refused && reason.isEmpty()) LOG.info("event=clients-accepted");
         if (refused || reason.isEmpty()) return;
         LOG.warn("event=clients-refused reason=\"{}\"", reason.get());

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -68,10 +69,11 @@ public final class PeerCalls {
         MemberHealth health();
     }
 
-    public void serve(PeerCallHandler answers) {
+    /** @param readers run the health call, which waits while a transaction is applied */
+    public void serve(PeerCallHandler answers, Executor readers) {
         transport.serve(SERVICE, (from, message) -> {
             try {
-                return answer(answers, new Decoder(message));
+                return answer(answers, new Decoder(message), readers);
             } catch (RuntimeException e) {
                 // The request boundary: a refused or malformed call fails alone.
                 return CompletableFuture.failedFuture(e);
@@ -139,7 +141,7 @@ public final class PeerCalls {
         return transport.call(to, SERVICE, request.toArray(), TIMEOUT);
     }
 
-    private static CompletableFuture<byte[]> answer(PeerCallHandler answers, Decoder in) {
+    private static CompletableFuture<byte[]> answer(PeerCallHandler answers, Decoder in, Executor readers) {
         int kind = in.byteValue();
         switch (kind) {
             case WRITE:
@@ -159,7 +161,7 @@ public final class PeerCalls {
             case STANDING:
                 return CompletableFuture.completedFuture(writePeerView(answers.viewOf(new MemberId(in.text()))));
             case HEALTH:
-                return CompletableFuture.completedFuture(HealthCodec.encode(answers.health()));
+                return CompletableFuture.supplyAsync(() -> HealthCodec.encode(answers.health()), readers);
             default:
                 throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "call kind: " + kind + " (expected: 1..9)");
         }

@@ -36,6 +36,7 @@ import dev.attune.server.membership.AdminTokenRecovery;
 import dev.attune.server.membership.ClientGate;
 import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.membership.LeaderTasks;
+import dev.attune.server.membership.StallMonitor;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.server.session.RestoredClusterClients;
 import dev.attune.server.session.SessionRoutes;
@@ -72,6 +73,7 @@ import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.storage.log.LogOptions;
+import dev.attune.storage.log.SyncTimer;
 import dev.attune.transport.NettyPeerTransport;
 import dev.attune.tuning.signal.Steps;
 import io.vertx.core.Vertx;
@@ -119,6 +121,7 @@ public final class AttuneNode implements AutoCloseable {
     private final SecretKeyTransfer keyTransfer;
     private final RequestMetrics requests = new RequestMetrics();
     private final Histogram syncs = new Histogram();
+    private final SyncTimer syncTimer = new SyncTimer(syncs::record);
     private final NettyPeerTransport transport;
     private final NodeCore core;
     private final ManualRoutes manual = new ManualRoutes();
@@ -159,8 +162,7 @@ public final class AttuneNode implements AutoCloseable {
                     options.consensus().placement().replica(),
                     data.networkId(),
                     data.openStore(),
-                    options.dataDirectory(),
-                    DiskRoom.at(options.dataDirectory()),
+                    new StallMonitor.NodeDisk(options.dataDirectory(), DiskRoom.at(options.dataDirectory()), syncTimer),
                     transport,
                     addresses,
                     machine -> startLog(machine, addresses, onFatal),
@@ -215,6 +217,9 @@ public final class AttuneNode implements AutoCloseable {
                 streams::closeAll);
         core.setClientRefusal(() -> awaitsKeys ? Optional.of(MemberHealth.Upkeep.CATCHING_UP) : gate.refusal());
         core.threads().timer().scheduleWithFixedDelay(gate::runRound, 0, 1, TimeUnit.SECONDS);
+        core.threads()
+                .watchdog()
+                .scheduleWithFixedDelay(() -> gate.setStall(core.stalls().runRound()), 1, 1, TimeUnit.SECONDS);
     }
 
     private void startBackgroundWork() {
@@ -283,7 +288,7 @@ public final class AttuneNode implements AutoCloseable {
                 .filter(id -> !id.equals(options.id()))
                 .toList();
         ReplicatedLog log = LogStart.start(
-                options, data, LogOptions.defaults().withOnSync(syncs::record), machine, transport, others, fatal);
+                options, data, LogOptions.defaults().withSyncTimer(syncTimer), machine, transport, others, fatal);
         data.begin();
         return log;
     }
@@ -534,7 +539,7 @@ public final class AttuneNode implements AutoCloseable {
     private MemberHealth.Upkeep upkeep() {
         return new MemberHealth.Upkeep(
                 clock.millis(),
-                core.notCurrent().orElse(""),
+                core.stalls().findStall().or(core::notCurrent).orElse(""),
                 renewal.earliestExpiryMillis(),
                 backups.map(BackupSchedule::state).orElse(MemberHealth.Backups.NONE),
                 Optional.of(secretKeys.keys().fingerprints()),

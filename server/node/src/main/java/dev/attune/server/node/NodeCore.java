@@ -22,6 +22,7 @@ import dev.attune.server.membership.NodeLoadCache;
 import dev.attune.server.membership.PeerCalls;
 import dev.attune.server.membership.PeerView;
 import dev.attune.server.membership.ReplicatedCluster;
+import dev.attune.server.membership.StallMonitor;
 import dev.attune.server.session.SessionServices;
 import dev.attune.server.state.DiskReclaim;
 import dev.attune.server.state.FullDiskMonitor;
@@ -49,7 +50,6 @@ import dev.attune.store.WatchSpec;
 import dev.attune.transport.PeerTransport;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -76,6 +76,7 @@ public final class NodeCore implements AutoCloseable {
     private final ReplicatedCluster cluster;
     private final Quarantine quarantine = new Quarantine();
     private final ReplicaMonitor replica;
+    private final StallMonitor stalls;
     private final NodeLoadCache loads;
     private final MemberId self;
     private final PeerCalls peers;
@@ -98,8 +99,6 @@ public final class NodeCore implements AutoCloseable {
      * The dependencies of a {@link NodeCore}.
      *
      * @param networkId the id that members compare when they connect
-     * @param directory this member's data directory
-     * @param room the free space on its disk
      * @param onFatal called if this member cannot continue; the process should exit
      */
     public record Parts(
@@ -107,8 +106,7 @@ public final class NodeCore implements AutoCloseable {
             boolean replica,
             String networkId,
             Store store,
-            Path directory,
-            DiskRoom room,
+            StallMonitor.NodeDisk disk,
             PeerTransport transport,
             AddressTable addresses,
             LogStarter log,
@@ -116,8 +114,8 @@ public final class NodeCore implements AutoCloseable {
 
     private NodeCore(Parts parts) throws IOException {
         self = parts.self();
-        disk = parts.directory().toFile();
-        room = parts.room();
+        disk = parts.disk().directory().toFile();
+        room = parts.disk().room();
         host = new StateHost(parts.store());
         threads = new NodeThreads(self.value());
         transport = parts.transport();
@@ -155,7 +153,8 @@ public final class NodeCore implements AutoCloseable {
         peers = new PeerCalls(parts.transport());
         addresses = parts.addresses();
         log = parts.log().start(host);
-        replica = new ReplicaMonitor(parts.replica(), log, System::nanoTime, parts.directory());
+        replica = new ReplicaMonitor(
+                parts.replica(), log, System::nanoTime, parts.disk().directory());
         keyspace = new ReplicatedKeyspace(
                 host,
                 log,
@@ -165,14 +164,15 @@ public final class NodeCore implements AutoCloseable {
                 threads,
                 new ReplicatedKeyspace.WriteRules(
                         quarantine,
-                        new FullDiskRule(parts.room()),
+                        new FullDiskRule(room),
                         new FullHeapRule(host, FullHeapRule.indexBytesMax()),
                         replica));
         leases = new NodeLeases(host, log, peers, clock, threads.readers());
         LocalCallHandler answers = new LocalCallHandler(leases, parts.addresses());
         cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, this::findAlarm, parts.networkId());
         loads = new NodeLoadCache(cluster, threads.readers());
-        peers.serve(answers);
+        stalls = new StallMonitor(log, host::revision, peers, parts.disk(), threads.background());
+        peers.serve(answers, threads.readers());
         startBackgroundWork(parts);
     }
 
@@ -188,7 +188,7 @@ public final class NodeCore implements AutoCloseable {
         threads.timer().scheduleWithFixedDelay(check::run, HASH_CHECK_SECONDS, HASH_CHECK_SECONDS, TimeUnit.SECONDS);
         LeaderLog leaders = new LeaderLog();
         threads.timer().scheduleWithFixedDelay(() -> leaders.observe(log.status()), 1, 1, TimeUnit.SECONDS);
-        FullDiskMonitor disk = new FullDiskMonitor(parts.room(), log);
+        FullDiskMonitor disk = new FullDiskMonitor(room);
         threads.timer().scheduleWithFixedDelay(disk::poll, 1, FullDiskMonitor.EVERY_SECONDS, TimeUnit.SECONDS);
         DiskReclaim space = new DiskReclaim(host, log);
         threads.timer()
@@ -228,6 +228,10 @@ public final class NodeCore implements AutoCloseable {
         return loads;
     }
 
+    StallMonitor stalls() {
+        return stalls;
+    }
+
     private Optional<String> findAlarm() {
         return quarantine.reason().or(replica::describeStaleness);
     }
@@ -265,7 +269,11 @@ public final class NodeCore implements AutoCloseable {
 
     /** Returns why the node is not ready; empty if it is. */
     public Optional<String> notReady() {
-        return findReplicationProblem().or(this::findClientRefusal);
+        // A stall comes first, because it causes other problems, and looking for them reads the state.
+        return stalls.findStall()
+                .flatMap(stall -> findClientRefusal())
+                .or(this::findReplicationProblem)
+                .or(this::findClientRefusal);
     }
 
     /** Returns why the node refuses sessions and subscriptions; empty while it accepts them. */

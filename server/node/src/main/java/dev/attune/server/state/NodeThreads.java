@@ -21,6 +21,7 @@ public final class NodeThreads implements AutoCloseable {
     private final ExecutorService workers;
 
     private final ScheduledExecutorService backups;
+    private final ScheduledExecutorService watchdog;
     private final WorkerPool requests;
     private final WorkerPool background;
 
@@ -28,6 +29,7 @@ public final class NodeThreads implements AutoCloseable {
         timer = new ScheduledThreadPoolExecutor(1, factory("attune-timer-" + node));
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
+        watchdog = Executors.newSingleThreadScheduledExecutor(factory("attune-watchdog-" + node));
         requests = new WorkerPool("attune-call-" + node, WorkerPool.REQUEST_THREADS);
         background = new WorkerPool("attune-task-" + node, BACKGROUND_THREADS);
         Runtime jvm = Runtime.getRuntime();
@@ -40,6 +42,11 @@ public final class NodeThreads implements AutoCloseable {
     /** Returns the thread for short periodic tasks, which must not block. */
     public ScheduledExecutorService timer() {
         return timer;
+    }
+
+    /** Returns the thread that detects a stall. Its tasks must not read the state, whose lock may wait for the disk. */
+    public ScheduledExecutorService watchdog() {
+        return watchdog;
     }
 
     /** Returns the threads for small reads of the state that waited for something. */
@@ -76,6 +83,7 @@ public final class NodeThreads implements AutoCloseable {
     public void close() {
         // No interrupts: an interrupt would close the state file for all threads.
         backups.shutdown();
+        watchdog.shutdown();
         timer.shutdown();
         readers.shutdown();
         workers.shutdown();

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Option;
         usageHelpWidth = 80,
         sortOptions = false,
         description = {
-            "Runs clusters of three real nodes under load while up to three faults at a time hit them, and judges what"
+            "Runs clusters of real nodes under load while up to three faults at a time hit them, and judges what"
                     + " clients, watches and programs saw.",
             "Everything happens in network and mount namespaces of its own, which end with it.",
             "Ends with 0 when nothing was wrong, with 1 when something was, and with 2 when it cannot run."
@@ -33,6 +34,19 @@ import picocli.CommandLine.Option;
 public final class Campaign implements Callable<Integer> {
     private static final int CANNOT_RUN = 2;
     private static final List<String> ENGINES = List.of("raft", "paxos");
+
+    /** What the clients do. */
+    enum Workload {
+        KEYS,
+        WRITES
+    }
+
+    @Option(
+            names = "--workload",
+            defaultValue = "keys",
+            description =
+                    "keys (raw keys and watches) or writes (files that instances vote on). Default: ${DEFAULT-VALUE}")
+    Workload workload = Workload.KEYS;
 
     @Option(
             names = "--engine",
@@ -43,7 +57,7 @@ public final class Campaign implements Callable<Integer> {
     @Option(
             names = "--operations",
             paramLabel = "N",
-            description = "Goes on until so many operations on keys have ended. Default: one round for each engine")
+            description = "Goes on until so many operations have ended. Default: one round for each engine")
     long operations;
 
     @Option(names = "--minutes", paramLabel = "N", description = "Goes on for so long; with --operations at the most")
@@ -102,6 +116,9 @@ public final class Campaign implements Callable<Integer> {
     @Option(names = "--inner", hidden = true, description = "This process is within another that watches over it.")
     boolean inner;
 
+    @CommandLine.Mixin
+    WriteCampaign writes = new WriteCampaign();
+
     private final List<String> arguments;
 
     private Campaign(String[] arguments) {
@@ -149,13 +166,14 @@ public final class Campaign implements Callable<Integer> {
         List<String> command = new ArrayList<>(loopback ? List.of() : MachineCapabilities.ENCLOSED);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx3g");
+        if (workload == Workload.WRITES) command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Campaign.class.getName(), "--inner"));
         command.addAll(arguments);
         return ChildProcess.run(command, running());
     }
 
     /** Where clusters run; it does not outlive the command. */
-    private Path running() {
+    Path running() {
         return keep.toAbsolutePath().resolve("running");
     }
 
@@ -182,13 +200,18 @@ public final class Campaign implements Callable<Integer> {
             System.err.println("campaign: none of these faults is possible here");
             return CANNOT_RUN;
         }
-        Site site = Site.build(running().resolve("site"), !loopback, kinds.contains(ProcessFaultKind.CLOCK));
-        CampaignSummary summary = new CampaignSummary();
+        boolean preload = kinds.stream().anyMatch(each -> each.needs() == ProcessFaultKind.Needs.COMPILER);
+        Site site = Site.build(
+                running().resolve("site"),
+                new Site.Setup(!loopback, preload, workload == Workload.KEYS, writes.distribution));
         RunLength extent = new RunLength(engines.size(), operations, TimeUnit.MINUTES.toNanos(minutes));
         long first = seed == null ? System.currentTimeMillis() / 1_000 : seed;
+        IntFunction<Round.Name> names = i -> new Round.Name(engines.get(i % engines.size()), first + i);
+        if (workload == Workload.WRITES) return writes.run(site, this, names, extent, kinds) ? 0 : 1;
+        CampaignSummary summary = new CampaignSummary();
         try (RoundChecker verdicts = new RoundChecker(summary, Campaign::say)) {
             for (int i = 0; extent.hasMore(i); i++) {
-                Round.Name name = new Round.Name(engines.get(i % engines.size()), first + i);
+                Round.Name name = names.apply(i);
                 say(name + " begins; again: --engine " + name.engine() + " --seed " + name.seed());
                 Round.Plan plan = new Round.Plan(
                         clients,
@@ -207,7 +230,7 @@ public final class Campaign implements Callable<Integer> {
         return summary.isClean() ? 0 : 1;
     }
 
-    private static void say(String line) {
+    static void say(String line) {
         System.out.printf(Locale.ROOT, "%tT %s%n", System.currentTimeMillis(), line);
         System.out.flush();
     }

@@ -112,7 +112,7 @@ final class Round {
     Finished run(Plan plan) throws IOException, InterruptedException {
         Files.createDirectories(directory);
         RecordedHistory recorded = null;
-        try (SiteCluster centre = new SiteCluster(site, name.engine(), directory)) {
+        try (SiteCluster centre = new SiteCluster(site, name.engine(), directory, 3)) {
             centre.start();
             try (ClusterLoad load = new ClusterLoad(site, centre.calls(), name.seed())) {
                 load.start(plan.clients());
@@ -130,7 +130,7 @@ final class Round {
     private void harm(Plan plan, SiteCluster centre, ClusterLoad load)
             throws IOException, InterruptedException, TimeoutException {
         Nemesis nemesis = new Nemesis(centre, load, plan.faults(), told);
-        nemesis.start(name.seed());
+        nemesis.start(name.seed(), new Nemesis.Pace(3, 4_000));
         long until = System.nanoTime() + plan.nanos();
         long next = System.nanoTime() + PROGRESS_NANOS;
         while (System.nanoTime() < until && load.figures().calls() < plan.calls()) {

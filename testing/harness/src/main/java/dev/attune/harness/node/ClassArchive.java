@@ -39,7 +39,7 @@ public record ClassArchive(String classPath, List<String> jvm) {
     }
 
     /** Returns the archive of the server in the {@code lib} directory of another version, and writes it on first use. */
-    static ClassArchive ofServer(Path lib) {
+    public static ClassArchive ofServer(Path lib) {
         return BY_NAME.computeIfAbsent(lib.toString(), name -> {
             String jars = Stream.of(Objects.requireNonNull(lib.toFile().listFiles(), name))
                     .map(File::getPath)

@@ -62,6 +62,32 @@ public record Violation(Kind kind, String detail) {
         /** A reader did not get the last release. */
         RELEASE_BEHIND,
         /** An acknowledged release is gone or has another text (G5). */
-        RELEASE_LOST
+        RELEASE_LOST,
+        /** A released value was taken back without a write (R13). */
+        SUCCESS_UNDONE,
+        /** A value that was refused or rolled back is current, or is part of a later release (R13). */
+        FAILED_VALUE_KEPT,
+        /** A write succeeded, but an application that voted for it never ran it (R13). */
+        UNCONFIRMED_SUCCESS,
+        /** A write succeeded without the vote of a running application, and does not name it (R13). */
+        VOTE_SKIPPED,
+        /** A response counts more instances than have applied the write (R13). */
+        FALSE_COUNT,
+        /** A write succeeded, and does not admit that it missed an instance that rejected it or failed (R13). */
+        OBJECTION_IGNORED,
+        /** An instance ran a value that was refused (R13). */
+        REFUSED_BUT_RUN,
+        /** A response blames an instance that did not object to this write (R13). */
+        WRONG_BLAME,
+        /** A write was rolled back without a cause (R13). */
+        NEEDLESS_ROLLBACK,
+        /** A write stayed open after the faults had stopped (R13). */
+        NEVER_ENDED,
+        /** The history of a file contradicts a response (R13). */
+        VIEWS_DIFFER,
+        /** A file stayed locked after the faults had stopped (R13). */
+        FILE_LOCKED,
+        /** An instance does not run what the server says that it runs (R13). */
+        WRONG_STATUS
     }
 }

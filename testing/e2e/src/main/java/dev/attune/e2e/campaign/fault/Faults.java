@@ -1,10 +1,10 @@
 package dev.attune.e2e.campaign.fault;
 
-import dev.attune.e2e.campaign.load.ClusterLoad;
 import dev.attune.e2e.campaign.site.FirewallRules;
 import dev.attune.e2e.campaign.site.Lan;
 import dev.attune.e2e.campaign.site.SiteCluster;
 import dev.attune.e2e.campaign.site.SiteNode;
+import dev.attune.e2e.campaign.site.StoreAccess;
 import dev.attune.harness.node.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,13 +31,13 @@ final class Faults {
 
     private final long begun = System.nanoTime();
     private final SiteCluster centre;
-    private final ClusterLoad load;
+    private final StoreAccess load;
     private final CountDownLatch ending;
     /** A cluster of three promises to survive the loss of one member, so only one is damaged or replaced at a time. */
     private final Semaphore damage = new Semaphore(1);
 
     /** @param ending falls to 0 when whatever is wrong shall be healed soon */
-    Faults(SiteCluster centre, ClusterLoad load, CountDownLatch ending) {
+    Faults(SiteCluster centre, StoreAccess load, CountDownLatch ending) {
         this.centre = centre;
         this.load = load;
         this.ending = ending;
@@ -48,7 +48,8 @@ final class Faults {
         return switch (kind) {
             case KILL -> kill(takeAny(random), random);
             case KILL_LEADER -> kill(takeLeader(), random);
-            case KILL_ALL -> killAll(random);
+            case KILL_ALL, STOP_ALL -> restartAll(kind == ProcessFaultKind.STOP_ALL, random);
+            case STALLED_DISK -> stalledDisk(takeAny(random), random);
             case PAUSE -> pause(takeAny(random), random);
             case CUT, CUT_FROM_ALL, ONE_WAY, SILENT, LOSS -> network(kind, random);
             case FULL_DISK -> fullDisk(takeAny(random), random);
@@ -107,11 +108,14 @@ final class Faults {
         }
     }
 
-    private @Nullable String killAll(Random random) throws IOException, InterruptedException {
+    private @Nullable String restartAll(boolean orderly, Random random) throws IOException, InterruptedException {
         List<SiteNode> taken = new ArrayList<>();
         for (SiteNode each : centre.nodes()) if (each.take()) taken.add(each);
         try {
-            for (SiteNode each : taken) each.process().kill();
+            for (SiteNode each : taken) {
+                if (orderly) each.process().stop();
+                else each.process().kill();
+            }
             hold(random, 2);
             for (SiteNode each : taken) each.process().start();
             return SiteNode.names(taken);
@@ -174,6 +178,19 @@ final class Faults {
         }
     }
 
+    private @Nullable String stalledDisk(@Nullable SiteNode node, Random random)
+            throws IOException, InterruptedException {
+        if (node == null) return null;
+        try {
+            node.stallDisk(true);
+            hold(random, 25);
+            node.stallDisk(false);
+            return node.id();
+        } finally {
+            node.giveBack();
+        }
+    }
+
     private interface Harm {
         void to(SiteNode node) throws IOException, InterruptedException;
     }
@@ -209,7 +226,7 @@ final class Faults {
         }
     }
 
-    private boolean othersHoldAll() throws InterruptedException {
+    private boolean othersHoldAll() throws IOException, InterruptedException {
         try {
             return load.write(HELD) > 0;
         } catch (TimeoutException e) {

@@ -1,7 +1,7 @@
 package dev.attune.e2e.campaign.fault;
 
-import dev.attune.e2e.campaign.load.ClusterLoad;
 import dev.attune.e2e.campaign.site.SiteCluster;
+import dev.attune.e2e.campaign.site.StoreAccess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,10 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Does harm without end, up to three faults at a time, by a seed: which kinds in which order, whom and for how long. */
+/** Does harm without end, several faults at a time, by a seed: which kinds in which order, whom and for how long. */
 public final class Nemesis {
-    private static final int AT_A_TIME = 3;
-    private static final long REST_MILLIS_MAX = 4_000;
 
     private final CountDownLatch ending = new CountDownLatch(1);
     private final Faults faults;
@@ -27,25 +25,28 @@ public final class Nemesis {
     private final Map<ProcessFaultKind, Integer> done = new EnumMap<>(ProcessFaultKind.class);
 
     /** @param told is given a line for each fault */
-    public Nemesis(SiteCluster centre, ClusterLoad load, List<ProcessFaultKind> kinds, Consumer<String> told) {
+    public Nemesis(SiteCluster centre, StoreAccess load, List<ProcessFaultKind> kinds, Consumer<String> told) {
         this.faults = new Faults(centre, load, ending);
         this.kinds = List.copyOf(kinds);
         this.told = told;
     }
 
-    public void start(long seed) {
+    /** How many faults can overlap, and the longest time between the end of one and the start of its successor. */
+    public record Pace(int concurrent, long restMillisMax) {}
+
+    public void start(long seed, Pace pace) {
         Random seeds = new Random(seed);
-        for (int i = 0; i < AT_A_TIME; i++) {
+        for (int i = 0; i < pace.concurrent(); i++) {
             Random random = new Random(seeds.nextLong());
-            Thread thread = new Thread(() -> run(random), "nemesis-" + i);
+            Thread thread = new Thread(() -> run(random, pace), "nemesis-" + i);
             threads.add(thread);
             thread.start();
         }
     }
 
-    private void run(Random random) {
+    private void run(Random random, Pace pace) {
         try {
-            while (!ending.await(random.nextLong(REST_MILLIS_MAX), TimeUnit.MILLISECONDS)) {
+            while (!ending.await(random.nextLong(pace.restMillisMax()), TimeUnit.MILLISECONDS)) {
                 // Each fault has its own numbers, so that what one draws does not move those after it.
                 one(kinds.get(random.nextInt(kinds.size())), new Random(random.nextLong()));
             }

@@ -5,6 +5,7 @@ public enum ProcessFaultKind {
     KILL(Needs.NOTHING, "killed (SIGKILL) and started again"),
     KILL_LEADER(Needs.NOTHING, "the same, of the one that leads"),
     KILL_ALL(Needs.NOTHING, "all nodes killed at once"),
+    STOP_ALL(Needs.NOTHING, "all nodes stopped (SIGTERM), and then started again"),
     PAUSE(Needs.NOTHING, "stopped (SIGSTOP), then going on as if nothing had been"),
     CUT(Needs.NAMESPACES, "cut off from the other nodes, connections reset"),
     CUT_FROM_ALL(Needs.NAMESPACES, "cut off from everybody, packets vanish"),
@@ -12,6 +13,7 @@ public enum ProcessFaultKind {
     SILENT(Needs.NAMESPACES, "its connections with other nodes go silent, new ones would work"),
     LOSS(Needs.NAMESPACES, "a fifth of the packets that arrive is lost"),
     FULL_DISK(Needs.NAMESPACES, "no space left on its disk"),
+    STALLED_DISK(Needs.COMPILER, "its fsyncs block"),
     LOST_DISK(Needs.NOTHING, "its whole data directory is gone, and it is started with its usual command"),
     OLD_DISK(Needs.NOTHING, "its data directory is as it was some time ago"),
     CLOCK(Needs.COMPILER, "its wall clock jumps by up to an hour, either way"),
@@ -40,6 +42,14 @@ public enum ProcessFaultKind {
 
     public Needs needs() {
         return needs;
+    }
+
+    /** Returns whether a cluster of one node can have this fault, and survive it. */
+    public boolean suitsSingleNode() {
+        return switch (this) {
+            case CUT, ONE_WAY, SILENT, LOST_DISK, OLD_DISK, TRANSFER, REPLACE, KILL_LEADER, KILL_ALL, STOP_ALL -> false;
+            default -> true;
+        };
     }
 
     /** For people. */

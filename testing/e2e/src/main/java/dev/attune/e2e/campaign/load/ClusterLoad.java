@@ -3,6 +3,7 @@ package dev.attune.e2e.campaign.load;
 import dev.attune.client.AttuneClient;
 import dev.attune.e2e.campaign.site.OperatorCalls;
 import dev.attune.e2e.campaign.site.Site;
+import dev.attune.e2e.campaign.site.StoreAccess;
 import dev.attune.e2e.workload.LogExport;
 import dev.attune.e2e.workload.RecordedClient;
 import dev.attune.harness.node.ServerProcess;
@@ -24,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that users do to one cluster, from {@link #start} to {@link #finish}. */
-public final class ClusterLoad implements AutoCloseable {
+public final class ClusterLoad implements StoreAccess, AutoCloseable {
     private static final int CONNECTIONS = 6;
     private static final long TURN_MILLIS = 100;
     private static final int KEPT_MAX = 2_000;
@@ -106,6 +107,7 @@ public final class ClusterLoad implements AutoCloseable {
     }
 
     /** Has the centre forget most of its history, which is exported first. */
+    @Override
     public synchronized void compact() throws InterruptedException, TimeoutException {
         export();
         if (log.isEmpty()) return;
@@ -122,6 +124,7 @@ public final class ClusterLoad implements AutoCloseable {
     }
 
     /** Writes once, outside of what is judged; gives the revision when that is acknowledged. */
+    @Override
     public long write(Duration most) throws InterruptedException, TimeoutException {
         long until = System.nanoTime() + most.toNanos();
         while (true) {

@@ -28,8 +28,8 @@ public record Host(String name, String address, int apiPort, int peerPort, List<
     }
 
     /** Where clients connect. */
-    String api() {
-        return "https://" + address + ":" + apiPort;
+    String api(boolean tls) {
+        return (tls ? "https://" : "http://") + address + ":" + apiPort;
     }
 
     /** How the node's peers know it. */

@@ -32,7 +32,10 @@ public final class OperatorCalls {
     /** The answer of one node; fails when it gives none. */
     public HttpResponse<String> ask(ServerProcess node, String method, String path, String token, String body)
             throws IOException, InterruptedException {
-        return node.rest(token).withTimeout(ANSWER_MAX).send(method, path, body);
+        return node.rest(token)
+                .withHeader("Accept", "application/json")
+                .withTimeout(ANSWER_MAX)
+                .send(method, path, body);
     }
 
     /**

@@ -23,45 +23,52 @@ public final class Site {
     public static final int HOSTS = 6;
 
     private final List<Host> hosts;
-    private final boolean enclosed;
+    private final Setup setup;
     private final ServerCertificate certificate;
     private final Path tokenFile;
     private final String token;
     private final RestClient api;
     private final ClassArchive classes;
-    private final @Nullable WallClocks clocks;
+    private final @Nullable FaultLibrary faults;
+
+    /**
+     * How the nodes run.
+     *
+     * @param enclosed whether this process has its own namespaces for hosts and disks; otherwise all nodes share the loopback address and the disk
+     * @param preload whether clocks can be moved and disks stalled, which needs a C compiler
+     * @param tls whether clients use TLS
+     * @param distribution the unpacked distribution whose server runs; null for this build
+     */
+    public record Setup(boolean enclosed, boolean preload, boolean tls, @Nullable Path distribution) {}
 
     private Site(
             List<Host> hosts,
-            boolean enclosed,
+            Setup setup,
             ServerCertificate certificate,
             Path tokenFile,
             ClassArchive classes,
-            @Nullable WallClocks clocks)
+            @Nullable FaultLibrary faults)
             throws IOException {
         this.hosts = hosts;
-        this.enclosed = enclosed;
+        this.setup = setup;
         this.certificate = certificate;
         this.tokenFile = tokenFile;
         this.token = Files.readString(tokenFile).trim();
         this.classes = classes;
-        this.clocks = clocks;
-        this.api = RestClient.of(hosts.get(0).api()).withTls(certificate.trust());
+        this.faults = faults;
+        this.api = RestClient.of(hosts.get(0).api(setup.tls())).withTls(certificate.trust());
     }
 
     /**
      * Sets one up.
      *
      * @param directory for certificates, the token and the like
-     * @param enclosed whether this process has namespaces of its own, in which hosts and disks can be made; without, all
-     *     nodes share the machine's loopback address and its disk
-     * @param movableClocks whether wall clocks shall be movable, which needs a C compiler
      */
-    public static Site build(Path directory, boolean enclosed, boolean movableClocks)
+    public static Site build(Path directory, Setup setup)
             throws IOException, InterruptedException, GeneralSecurityException {
         SystemCommands.run("rm", "-rf", directory.toString());
         Files.createDirectories(directory);
-        List<Host> hosts = enclosed ? Lan.build(HOSTS) : Host.onLoopback(HOSTS);
+        List<Host> hosts = setup.enclosed() ? Lan.build(HOSTS) : Host.onLoopback(HOSTS);
         List<String> subjects = new ArrayList<>();
         for (Host host : hosts) {
             subjects.add("dns:" + host.name());
@@ -74,8 +81,10 @@ public final class Site {
         String token = "attune_" + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
         Path tokenFile = Files.writeString(directory.resolve("admin-token"), token + "\n");
         Files.setPosixFilePermissions(tokenFile, PosixFilePermissions.fromString("rw-------"));
-        WallClocks clocks = movableClocks ? new WallClocks(directory) : null;
-        return new Site(hosts, enclosed, certificate, tokenFile, ClassArchive.ofServer(), clocks);
+        FaultLibrary faults = setup.preload() ? new FaultLibrary(directory) : null;
+        Path other = setup.distribution();
+        ClassArchive classes = other == null ? ClassArchive.ofServer() : ClassArchive.ofServer(other.resolve("lib"));
+        return new Site(hosts, setup, certificate, tokenFile, classes, faults);
     }
 
     /** What clients trust. */
@@ -90,13 +99,13 @@ public final class Site {
 
     /** Where clients connect; nobody answers yet at hosts that have no node. */
     public List<String> endpoints() {
-        return hosts.stream().map(Host::api).toList();
+        return hosts.stream().map(host -> host.api(setup.tls())).toList();
     }
 
-    /** Prepares the three nodes of a new cluster. */
-    public List<SiteNode> newCluster(String engine, Path directory) throws IOException, InterruptedException {
+    /** Prepares the nodes of a new cluster. */
+    public List<SiteNode> newCluster(String engine, Path directory, int size) throws IOException, InterruptedException {
         List<String> peers = new ArrayList<>();
-        for (Host host : hosts.subList(0, 3)) peers.add(host.peer());
+        for (Host host : hosts.subList(0, size)) peers.add(host.peer());
         List<String> further = List.of(
                 "--consensus",
                 engine,
@@ -105,7 +114,7 @@ public final class Site {
                 "--bootstrap-token-file",
                 tokenFile.toString());
         List<SiteNode> nodes = new ArrayList<>();
-        for (int i = 0; i < 3; i++) nodes.add(node(i, directory, further));
+        for (int i = 0; i < size; i++) nodes.add(node(i, directory, further));
         return nodes;
     }
 
@@ -130,8 +139,8 @@ public final class Site {
     private SiteNode node(int number, Path parent, List<String> further) throws IOException, InterruptedException {
         Host host = hosts.get(number);
         Path directory = Files.createDirectories(parent.resolve(host.name()));
-        DataDisk disk = enclosed ? DataDisk.mount(directory) : DataDisk.directory(directory);
-        WallClocks.WallClock clock = clocks == null ? null : clocks.at(directory.resolve("clock"));
+        DataDisk disk = setup.enclosed() ? DataDisk.mount(directory) : DataDisk.directory(directory);
+        FaultLibrary.Controls controls = faults == null ? null : faults.at(directory.resolve("controls"));
         List<String> arguments = new ArrayList<>(List.of(
                 "--id",
                 host.name(),
@@ -141,17 +150,18 @@ public final class Site {
                 host.address() + ":" + host.apiPort(),
                 "--peer-listen",
                 host.address() + ":" + host.peerPort()));
-        arguments.addAll(certificate.options());
-        arguments.addAll(certificate.peerOptions());
+        arguments.addAll(setup.tls() ? certificate.options() : List.of("--plain-http"));
+        if (setup.tls() || setup.enclosed()) arguments.addAll(certificate.peerOptions());
         arguments.addAll(further);
         List<String> jvm = new ArrayList<>(classes.jvm());
         jvm.add("-Xmx512m");
         // A node lives for seconds here; the optimising compiler would take more time than it gives back.
         jvm.add("-XX:TieredStopAtLevel=1");
-        Map<String, String> environment = clock == null ? Map.of() : clock.environment();
+        Map<String, String> environment = controls == null ? Map.of() : controls.environment();
         jvm.addAll(List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
-        var setup = new ServerProcess.JvmSetup(host.enter(), jvm, classes.classPath(), environment);
-        ServerProcess process = new ServerProcess(host.name(), directory, api.at(host.api()), arguments, setup);
-        return new SiteNode(host, process, disk, clock);
+        var launch = new ServerProcess.JvmSetup(host.enter(), jvm, classes.classPath(), environment);
+        ServerProcess process =
+                new ServerProcess(host.name(), directory, api.at(host.api(setup.tls())), arguments, launch);
+        return new SiteNode(host, process, disk, controls);
     }
 }

@@ -32,12 +32,12 @@ public final class SiteCluster implements AutoCloseable {
     private final OperatorCalls calls;
     private int hostsUsed;
 
-    /** Prepares a cluster of three; its nodes' files lie below {@code directory}. */
-    public SiteCluster(Site site, String engine, Path directory) throws IOException, InterruptedException {
+    /** Prepares a cluster; its nodes' files lie below {@code directory}. */
+    public SiteCluster(Site site, String engine, Path directory, int size) throws IOException, InterruptedException {
         this.site = site;
         this.engine = engine;
         this.directory = directory;
-        nodes = new CopyOnWriteArrayList<>(site.newCluster(engine, directory));
+        nodes = new CopyOnWriteArrayList<>(site.newCluster(engine, directory, size));
         hostsUsed = nodes.size();
         founders = new ArrayList<>(nodes);
         List<ServerProcess> processes = nodes.stream().map(SiteNode::process).toList();
@@ -47,6 +47,11 @@ public final class SiteCluster implements AutoCloseable {
 
     public List<SiteNode> nodes() {
         return List.copyOf(nodes);
+    }
+
+    /** Returns the addresses for clients. Those of a larger cluster include the hosts of future members. */
+    public List<String> endpoints() {
+        return nodes.size() == 1 ? site.endpoints().subList(0, 1) : site.endpoints();
     }
 
     public OperatorCalls calls() {

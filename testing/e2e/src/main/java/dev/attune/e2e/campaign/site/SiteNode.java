@@ -14,17 +14,17 @@ public final class SiteNode {
     private final Host host;
     private final ServerProcess process;
     private final DataDisk disk;
-    private final WallClocks.@Nullable WallClock clock;
+    private final FaultLibrary.@Nullable Controls controls;
     private final Semaphore free = new Semaphore(1);
     private final AtomicInteger walls = new AtomicInteger();
     private volatile boolean ended;
 
-    /** @param clock null when clocks cannot be moved here */
-    SiteNode(Host host, ServerProcess process, DataDisk disk, WallClocks.@Nullable WallClock clock) {
+    /** @param controls null without the {@link FaultLibrary} */
+    SiteNode(Host host, ServerProcess process, DataDisk disk, FaultLibrary.@Nullable Controls controls) {
         this.host = host;
         this.process = process;
         this.disk = disk;
-        this.clock = clock;
+        this.controls = controls;
     }
 
     public String id() {
@@ -63,7 +63,12 @@ public final class SiteNode {
 
     /** Sets the node's wall clock so far after the machine's. */
     public void moveClock(Duration offset) throws IOException {
-        if (clock != null) clock.move(offset);
+        if (controls != null) controls.move(offset);
+    }
+
+    /** Blocks the node's fsyncs, or lets them continue. */
+    public void stallDisk(boolean stalled) throws IOException {
+        if (controls != null) controls.stall(stalled);
     }
 
     public DataDisk disk() {

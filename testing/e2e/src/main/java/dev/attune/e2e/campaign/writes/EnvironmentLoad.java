@@ -1,0 +1,98 @@
+package dev.attune.e2e.campaign.writes;
+
+import dev.attune.simulator.outcome.OutcomeChecker;
+import dev.attune.simulator.outcome.WriteHistory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** One environment with its writers and instances. Environments are independent, so their waits overlap. */
+final class EnvironmentLoad {
+    private static final int WRITERS = 3;
+    private static final long CONVERGENCE_MILLIS = 30_000;
+
+    private final WorkloadContext context;
+    private final ExecutorService threads;
+    private final EnvironmentLog log;
+    private final Random random;
+    private final List<SupervisedInstance> instances = new ArrayList<>();
+    private final List<Future<?>> supervisors = new ArrayList<>();
+    private final List<Future<?>> writers = new ArrayList<>();
+
+    EnvironmentLoad(WorkloadContext context, ExecutorService threads, String environment, long seed) {
+        this.context = context;
+        this.threads = threads;
+        this.log = new EnvironmentLog(environment);
+        this.random = new Random(seed);
+    }
+
+    EnvironmentLog log() {
+        return log;
+    }
+
+    /** Creates the files and starts the instances. In half of the environments, they have faults of their own. */
+    void prepare(WriteLoad.Sdks sdks) throws IOException, InterruptedException, TimeoutException {
+        for (WorkloadFile file : WorkloadFile.values()) {
+            createWriter().create(file);
+            if (file == WorkloadFile.SHARED)
+                context.call("PUT", file.toPath(log.environment()) + "/settings", "{\"public\": true}");
+        }
+        boolean faulty = random.nextBoolean();
+        for (String application : WorkloadFile.SHARED.readers()) {
+            for (int number = 1 + random.nextInt(3); number > 0; number--) {
+                SdkVersion earlier = random.nextInt(3) == 0 ? sdks.earlier() : null;
+                String name = application + "/" + application + "-" + number + (earlier == null ? "" : "-earlier");
+                var instance = new SupervisedInstance(
+                        context,
+                        log,
+                        name,
+                        earlier == null ? sdks.current() : earlier,
+                        new Random(random.nextLong()),
+                        faulty);
+                instances.add(instance);
+                supervisors.add(threads.submit(() -> {
+                    instance.run();
+                    return true;
+                }));
+            }
+        }
+    }
+
+    void startWriters() {
+        for (int i = 0; i < WRITERS; i++) {
+            RandomWriter writer = createWriter();
+            writers.add(threads.submit(() -> {
+                writer.run();
+                return true;
+            }));
+        }
+    }
+
+    private RandomWriter createWriter() {
+        return new RandomWriter(context, log, new Random(random.nextLong()));
+    }
+
+    /** Waits for the outcome of every write and for the instances, and returns the history. */
+    WriteHistory finish(boolean healthyNodes)
+            throws IOException, InterruptedException, TimeoutException, ExecutionException {
+        for (Future<?> each : writers) each.get();
+        for (Future<?> each : supervisors) if (each.isDone()) each.get();
+        FinalStateReader reader = new FinalStateReader(context, log.environment());
+        List<WriteHistory.FinalFile> files = new ArrayList<>();
+        for (WorkloadFile file : WorkloadFile.values())
+            files.add(reader.readFile(file, !createWriter().writeLast(file)));
+        long deadline = context.nowMillis() + CONVERGENCE_MILLIS;
+        while (true) {
+            var states = reader.readInstances(instances);
+            WriteHistory history = new WriteHistory(log.writes(), log.events(), files, states, healthyNodes);
+            if (OutcomeChecker.hasConverged(history) || context.nowMillis() > deadline) return history;
+            TimeUnit.MILLISECONDS.sleep(300);
+        }
+    }
+}

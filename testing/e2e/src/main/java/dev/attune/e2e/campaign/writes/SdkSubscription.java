@@ -1,0 +1,83 @@
+package dev.attune.e2e.campaign.writes;
+
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
+import dev.attune.client.config.ConfigChange;
+import dev.attune.client.config.ConfigParticipant;
+import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.model.config.InstanceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** One client with one subscription. {@link SdkVersion} loads it beside any released SDK, so its signatures have only types of the JDK. */
+public final class SdkSubscription implements Predicate<Consumer<Map<String, String>>>, AutoCloseable {
+    private final AttuneClient client;
+    private final InstanceSpec instance;
+    private final ConfigParticipant participant;
+
+    /**
+     * Starts to connect.
+     *
+     * @param address {@code ENVIRONMENT/APPLICATION/ID}
+     * @param validate returns the reason to reject the changed values, or an empty text
+     * @param apply returns why the changed values failed, or an empty text
+     */
+    public SdkSubscription(
+            List<String> endpoints,
+            String token,
+            String address,
+            Function<Map<String, String>, String> validate,
+            Function<Map<String, String>, String> apply) {
+        String[] names = address.split("/", -1);
+        instance = InstanceSpec.of(names[2], names[0], names[1]);
+        client = AttuneClient.builder()
+                .endpoints(endpoints)
+                .token(token)
+                .snapshotDirectory(null)
+                .build();
+        participant = new ConfigParticipant() {
+            @Override
+            public Optional<String> prepare(ConfigChange change) {
+                return Optional.of(validate.apply(select(change.after(), change.changedKeys())))
+                        .filter(reason -> !reason.isEmpty());
+            }
+
+            @Override
+            public void apply(ConfigChange change) {
+                String failure = apply.apply(select(change.after(), change.changedKeys()));
+                if (!failure.isEmpty()) throw new IllegalStateException(failure);
+            }
+        };
+    }
+
+    /** Subscribes, and passes the first values to {@code load}. Returns false if no node has responded in time. */
+    @Override
+    public boolean test(Consumer<Map<String, String>> load) {
+        Config config = client.config(instance);
+        Config.Registration starting = config.hold();
+        config.participate(participant);
+        ConfigSnapshot first = config.snapshot();
+        if (first.files().isEmpty()) return false;
+        load.accept(select(first, first.keys().keySet()));
+        starting.close();
+        return true;
+    }
+
+    private static Map<String, String> select(ConfigSnapshot snapshot, Set<String> keys) {
+        Map<String, String> values = new TreeMap<>(snapshot.keys());
+        values.keySet().retainAll(keys);
+        values.remove(WorkloadFile.IMPORT_KEY);
+        return values;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.attune.e2e.campaign.writes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The files of each environment. The main files of both applications import the shared one. */
+enum WorkloadFile {
+    SHARED("platform", "shared"),
+    ORDERS("orders", "orders"),
+    ORDERS_POOL("orders", "pool"),
+    BILLING("billing", "billing");
+
+    static final String IMPORT_KEY = "attune.import";
+
+    private final String application;
+    private final String stem;
+
+    WorkloadFile(String application, String stem) {
+        this.application = application;
+        this.stem = stem;
+    }
+
+    String application() {
+        return application;
+    }
+
+    String fileName() {
+        return stem + ".properties";
+    }
+
+    String address() {
+        return application + "/" + fileName();
+    }
+
+    String toPath(String environment) {
+        return "/api/v1/envs/" + environment + "/apps/" + application + "/files/" + fileName();
+    }
+
+    List<String> readers() {
+        return this == SHARED ? List.of("billing", "orders") : List.of(application);
+    }
+
+    List<String> keys() {
+        return List.of(stem + ".a", stem + ".b", stem + ".c");
+    }
+
+    /** Returns all keys with one value. */
+    Map<String, String> fill(String value) {
+        return keys().stream().collect(Collectors.toMap(key -> key, key -> value));
+    }
+
+    /** Returns the content in which all keys have one value. */
+    String toContent(String value) {
+        String imports = this == ORDERS || this == BILLING ? IMPORT_KEY + "=" + SHARED.address() + "\n" : "";
+        return keys().stream().map(key -> key + "=" + value + "\n").collect(Collectors.joining("", imports, ""));
+    }
+
+    /** Returns the values in the response to a read of this file. */
+    Map<String, String> readValues(JsonNode response) {
+        Map<String, String> values = new TreeMap<>();
+        for (String key : keys())
+            values.put(key, response.path("keys").path(key).asText());
+        return values;
+    }
+}

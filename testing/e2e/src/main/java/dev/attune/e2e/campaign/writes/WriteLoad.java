@@ -1,0 +1,107 @@
+package dev.attune.e2e.campaign.writes;
+
+import dev.attune.e2e.campaign.site.Site;
+import dev.attune.e2e.campaign.site.SiteCluster;
+import dev.attune.e2e.campaign.site.StoreAccess;
+import dev.attune.simulator.outcome.WriteHistory;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** The writers and instances of all environments on one cluster. */
+public final class WriteLoad implements StoreAccess, AutoCloseable {
+    // The SDK would log each bad value. A logger keeps its level only while it is referenced.
+    private static final Logger SDK_LOG = Logger.getLogger("dev.attune.client");
+    private static final int REVISIONS_KEPT = 100;
+
+    private final SiteCluster cluster;
+    private final WorkloadContext context;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<EnvironmentLoad> environments = new ArrayList<>();
+
+    /**
+     * The SDKs of the instances.
+     *
+     * @param earlier that of a third of them; null if all have the current one
+     */
+    public record Sdks(SdkVersion current, @Nullable SdkVersion earlier) {}
+
+    public WriteLoad(Site site, SiteCluster cluster) throws IOException {
+        SDK_LOG.setLevel(Level.OFF);
+        this.cluster = cluster;
+        this.context = new WorkloadContext(site, cluster);
+    }
+
+    /** Creates the environments on a healthy cluster, and starts to write. */
+    public void start(int count, Sdks sdks, long seed) throws InterruptedException, ExecutionException {
+        Random random = new Random(seed);
+        List<Callable<Boolean>> preparations = new ArrayList<>();
+        for (int i = 1; i <= count; i++) {
+            EnvironmentLoad environment = new EnvironmentLoad(context, threads, "env" + i, random.nextLong());
+            environments.add(environment);
+            preparations.add(() -> {
+                environment.prepare(sdks);
+                return true;
+            });
+        }
+        for (Future<Boolean> each : threads.invokeAll(preparations)) each.get();
+        environments.forEach(EnvironmentLoad::startWriters);
+    }
+
+    /** Returns the time from which the histories count. */
+    public Instant startTime() {
+        return context.start();
+    }
+
+    /** Returns the number of writes so far that were not turned away as busy. */
+    public long countWrites() {
+        return environments.stream().mapToLong(each -> each.log().countWrites()).sum();
+    }
+
+    @Override
+    public long write(Duration timeout) throws IOException, InterruptedException, TimeoutException {
+        return cluster.calls()
+                .insist("PUT", "/api/v1/kv/probe", "1", timeout)
+                .path("revision")
+                .asLong();
+    }
+
+    @Override
+    public void compact() throws IOException, InterruptedException, TimeoutException {
+        Duration timeout = Duration.ofSeconds(5);
+        long revision = Math.max(1, write(timeout) - REVISIONS_KEPT);
+        cluster.calls().insist("POST", "/api/v1/kv/compact", "{\"revision\": " + revision + "}", timeout);
+    }
+
+    /** Stops writing, and returns the histories by environment. The cluster must be healthy again. */
+    public Map<String, WriteHistory> finish(boolean healthyNodes) throws InterruptedException, ExecutionException {
+        context.heal();
+        Map<String, Future<WriteHistory>> pending = new LinkedHashMap<>();
+        for (EnvironmentLoad each : environments)
+            pending.put(each.log().environment(), threads.submit(() -> each.finish(healthyNodes)));
+        Map<String, WriteHistory> histories = new LinkedHashMap<>();
+        for (var each : pending.entrySet())
+            histories.put(each.getKey(), each.getValue().get());
+        return histories;
+    }
+
+    @Override
+    public void close() throws IOException {
+        context.close();
+        threads.shutdownNow();
+    }
+}

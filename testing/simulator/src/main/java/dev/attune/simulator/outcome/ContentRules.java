@@ -1,0 +1,69 @@
+package dev.attune.simulator.outcome;
+
+import dev.attune.simulator.check.Violation;
+import dev.attune.simulator.outcome.WriteHistory.ListedRelease;
+import dev.attune.simulator.outcome.WriteResponse.Outcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Replays the released writes of a file, and compares the result with each release and with the current values. */
+final class ContentRules {
+    private final FileWrites writes;
+    private final Map<String, RecordedWrite> byId = new HashMap<>();
+    private final Map<String, String> expected = new TreeMap<>();
+    private final Map<String, RecordedWrite> lastWriters = new HashMap<>();
+
+    ContentRules(FileWrites writes) {
+        this.writes = writes;
+        writes.all().forEach(each -> byId.put(each.id(), each));
+    }
+
+    void check() {
+        // A write of the values that are current already succeeds with the release of another.
+        Map<Long, List<RecordedWrite>> released = new HashMap<>();
+        for (RecordedWrite each : writes.all()) {
+            boolean succeeded = writes.findOutcome(each) == Outcome.RELEASED;
+            long number = writes.findRelease(each)
+                    .map(ListedRelease::number)
+                    .orElse(each.response().release());
+            boolean listed = writes.file().releases().stream()
+                    .anyMatch(release -> release.number() == number && release.released());
+            if (succeeded != listed && !writes.isForced(each))
+                writes.report(Violation.Kind.VIEWS_DIFFER, each, "the history shows another outcome than the response");
+            if (succeeded)
+                released.computeIfAbsent(number, none -> new ArrayList<>()).add(each);
+        }
+        for (ListedRelease release : writes.file().releases()) {
+            List<RecordedWrite> authors = released.getOrDefault(release.number(), List.of());
+            for (RecordedWrite each : authors) {
+                expected.putAll(each.values());
+                each.values().keySet().forEach(key -> lastWriters.put(key, each));
+            }
+            if (!authors.isEmpty()) compare(release.values(), "release " + release.number());
+        }
+        compare(writes.file().values(), "the current release");
+    }
+
+    private void compare(Map<String, String> actual, String where) {
+        lastWriters.forEach((key, last) -> {
+            String value = actual.getOrDefault(key, "");
+            if (value.equals(expected.put(key, value)) || mayBeSetSilently(key, value)) return;
+            RecordedWrite source = byId.get(value);
+            if (source != null && writes.findOutcome(source) != Outcome.RELEASED)
+                writes.report(Violation.Kind.FAILED_VALUE_KEPT, source, where + " has the value of a failed write");
+            else writes.report(Violation.Kind.SUCCESS_UNDONE, last, where + " has " + key + "=" + value);
+        });
+    }
+
+    /** An urgent write of the value in flight needs no release of its own, so it leaves no trace if its response is lost. */
+    private boolean mayBeSetSilently(String key, String value) {
+        return writes.all().stream()
+                .anyMatch(each -> each.mode().mayBeUrgent()
+                        && !each.response().outcome().isFinal()
+                        && writes.findRelease(each).isEmpty()
+                        && value.equals(each.values().get(key)));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.attune.simulator.outcome;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The writes of one environment, what its instances did, and its state after the faults have stopped. No two files have the same key.
+ *
+ * @param healthyNodes whether no node and no network had a fault
+ */
+public record WriteHistory(
+        List<RecordedWrite> writes,
+        List<InstanceEvent> events,
+        List<FinalFile> files,
+        List<FinalInstance> instances,
+        boolean healthyNodes) {
+    public WriteHistory {
+        writes = List.copyOf(writes);
+        events = List.copyOf(events);
+        files = List.copyOf(files);
+        instances = List.copyOf(instances);
+    }
+
+    /**
+     * A file at the end.
+     *
+     * @param readers the applications that read it, also through imports
+     * @param releases its history, oldest first
+     * @param values those of the current release
+     */
+    public record FinalFile(
+            String name,
+            List<String> readers,
+            List<ListedRelease> releases,
+            Map<String, String> values,
+            boolean locked) {}
+
+    /**
+     * An entry of a file's history.
+     *
+     * @param write the id of the write that created it
+     * @param released whether the history says that it was released to all instances, and not rolled back
+     */
+    public record ListedRelease(long number, String write, Map<String, String> values, boolean released) {}
+
+    /**
+     * A running instance at the end.
+     *
+     * @param values those that it runs
+     * @param status what the server says of it
+     */
+    public record FinalInstance(String name, Map<String, String> values, ReportedStatus status) {}
+
+    /** What the server says of an instance. */
+    public enum ReportedStatus {
+        /** It runs the current releases. */
+        CURRENT,
+        /** It has rejected a current value, or failed on one. */
+        BROKEN,
+        /** It is not connected, or has not reported on the current releases. */
+        BEHIND
+    }
+}

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * connection to any reachable node. Its threads are daemon threads.
  */
 public final class AttuneClient implements AutoCloseable {
-    /** Leaves a margin within the 500 ms that startup may take without a server. */
-    private static final Duration START_PATIENCE = Duration.ofMillis(400);
+    /** A start with an offline cache waits this long at most for attempts that neither succeed nor fail, such as a DNS lookup that hangs. */
+    private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(15);
 
     private final Session session;
     private final Ticker ticker;
@@ -75,7 +75,7 @@ public final class AttuneClient implements AutoCloseable {
                         builder.layers,
                         builder.signalInterval,
                         builder.token),
-                START_PATIENCE,
+                FIRST_CONNECTION_TIMEOUT,
                 builder.startTimeout);
         ticker = Ticker.start(session);
     }
@@ -106,7 +106,7 @@ public final class AttuneClient implements AutoCloseable {
     /**
      * Reads the configuration of an application and subscribes to its updates.
      *
-     * <p>Returns the current configuration as soon as a node responds. If no node responds within half a second,
+     * <p>Returns the current configuration as soon as a node responds. If no node can be reached,
      * returns the offline cache of an earlier run. Without a cache, returns an empty configuration after the start
      * timeout. {@link Config#source} reports which case applied.
      *
@@ -259,7 +259,7 @@ public final class AttuneClient implements AutoCloseable {
             return this;
         }
 
-        /** Sets how long {@code config} waits for a node when there is no offline cache. The default is 5 seconds. */
+        /** Sets how long {@code config} waits for a node that is connected, or when there is no offline cache. The default is 5 seconds. */
         public Builder startTimeout(Duration timeout) {
             startTimeout = timeout;
             return this;
@@ -301,7 +301,7 @@ public final class AttuneClient implements AutoCloseable {
             return this;
         }
 
-        /** Sets the timeout of one connection attempt. The default is 2 seconds. */
+        /** Sets how long a connection attempt waits for the node to accept it, and then for its handshake. The default is 2 seconds. */
         public Builder connectTimeout(Duration timeout) {
             connectTimeout = timeout;
             return this;

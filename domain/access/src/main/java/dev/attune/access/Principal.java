@@ -140,7 +140,12 @@ public record Principal(
     /** Checks that this caller may read all of these files. An empty collection means every file of the application. */
     public void requireReadable(String environment, String application, Collection<String> files) {
         if (role.isEmpty()) throw unknown();
-        rights.requireReadable(environment, application, files);
+        try {
+            rights.requireReadable(environment, application, files);
+        } catch (AttuneException refusal) {
+            // An application often runs under another identity than its operator thinks.
+            throw new AttuneException(refusal.code(), refusal.getMessage() + " The token belongs to " + name + ".");
+        }
     }
 
     private static AttuneException unknown() {

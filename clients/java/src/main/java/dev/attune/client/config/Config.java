@@ -29,11 +29,13 @@ import org.jspecify.annotations.Nullable;
 public final class Config implements AutoCloseable {
     private final ConfigFeed feed;
     private final Clock clock;
+    private final StartHistory starts;
     private volatile @Nullable ReadValues values;
 
-    Config(ConfigFeed feed, Clock clock) {
+    Config(ConfigFeed feed, Clock clock, StartHistory starts) {
         this.feed = feed;
         this.clock = clock;
+        this.starts = starts;
     }
 
     /**
@@ -155,6 +157,19 @@ public final class Config implements AutoCloseable {
     /** Returns, during validation, whether the change belongs to a rollout that restarts this instance if a key is not live. */
     public boolean isRestartPlanned() {
         return feed.isRestartPlanned();
+    }
+
+    /**
+     * Records in the offline cache that the application is starting with the current releases. If the process ends before
+     * {@link #markStarted}, even by being killed, a later start without a node gets the releases of the last successful start.
+     */
+    public void markStarting() {
+        starts.begin(current());
+    }
+
+    /** Records that the start which {@link #markStarting} announced has succeeded. */
+    public void markStarted() {
+        starts.finish();
     }
 
     /**

@@ -20,6 +20,8 @@ public final class ConfigClient {
     /** The time after which other nodes are tried if the connected node does not respond. */
     private static final Duration HURRY = Duration.ofMillis(100);
 
+    private static final long POLL_MILLIS = 10;
+
     private static final System.Logger LOG = System.getLogger(ConfigClient.class.getName());
 
     private final AtomicBoolean warnedOfCache = new AtomicBoolean();
@@ -65,8 +67,8 @@ public final class ConfigClient {
     /**
      * Creates a client.
      *
-     * @param patience how long startup waits for the server before it uses the offline cache
-     * @param startTimeout how long startup waits when there is no offline cache
+     * @param patience how long startup waits for connection attempts in progress before it uses the offline cache
+     * @param startTimeout how long startup waits for a connected node, or when there is no offline cache
      */
     @SuppressWarnings("exports")
     public ConfigClient(Session session, Host host, Duration patience, Duration startTimeout) {
@@ -99,38 +101,48 @@ public final class ConfigClient {
         Path directory = host.directory();
         SnapshotStore store = directory == null ? null : new SnapshotStore(directory, host.secrets(), instance, files);
         Clock clock = Clock.systemUTC();
+        SnapshotStore writable = store != null && isWritable(store) ? store : null;
+        StartHistory starts = new StartHistory(writable, () -> String.valueOf(session.clusterId()));
         ConfigFeed feed = new ConfigFeed(
                 session,
                 instance,
                 List.copyOf(files),
                 new ConfigFeed.Resources(
-                        host.listeners(),
-                        host.disk(),
-                        clock,
-                        store != null && isWritable(store) ? store : null,
-                        host.layers(),
-                        host.signalInterval()),
+                        host.listeners(), host.disk(), clock, writable, host.layers(), host.signalInterval()),
                 role);
         if (participant != null) {
             feed.reporter().usage().recordUntrackedAccess();
             feed.participate(participant);
         }
-        Optional<SnapshotStore.Saved> copy = store == null ? Optional.empty() : store.load();
+        Optional<SnapshotStore.Saved> copy =
+                store == null ? Optional.empty() : store.load().map(starts::select);
         copy.ifPresent(feed::pin);
         session.preferDataCenter(instance.dataCenter());
         session.open(feed);
         try {
             boolean answered = await(feed, begun, HURRY);
             if (!answered) session.hurry();
-            answered = answered || await(feed, begun, copy.isPresent() ? patience : startTimeout);
-            // The offline cache is only for when no node responds, and a connected node is about to respond.
-            if (!answered && session.isConnected()) answered = await(feed, begun, startTimeout);
+            answered = answered || (copy.isPresent() ? awaitWhileReachable(feed) : await(feed, begun, startTimeout));
             if (!answered) feed.useLocalCopy();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             feed.useLocalCopy();
         }
-        return new Config(feed, clock);
+        return new Config(feed, clock, starts);
+    }
+
+    /** Returns whether the server has responded. Failed attempts end the wait; the time that a slow JVM needs to connect does not. */
+    private boolean awaitWhileReachable(ConfigFeed feed) throws InterruptedException {
+        long deadline = System.nanoTime() + Math.max(patience.toNanos(), startTimeout.toNanos());
+        boolean connected = false;
+        while (!feed.answered().await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!connected && session.isConnected()) {
+                connected = true;
+                deadline = System.nanoTime() + startTimeout.toNanos();
+            }
+            if (session.isUnreachable() || System.nanoTime() - deadline >= 0) return false;
+        }
+        return true;
     }
 
     /** An offline cache that cannot be written, as on a read-only file system, is only read. */

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -189,11 +190,34 @@ final class SnapshotStore {
         }
     }
 
+    /** Replaces the signed record of one kind. Instances with the same files and labels share it, whatever their ids. */
+    void saveRecord(String kind, byte[] body) throws IOException {
+        write(name + kind, recordFile(kind), body);
+    }
+
+    /** Returns empty if there is no such record, or if it is corrupt or was written with another token. */
+    <T> Optional<T> findRecord(String kind, Function<Decoder, T> reader) {
+        try {
+            return Optional.of(reader.apply(new Decoder(body(name + kind, recordFile(kind)))));
+        } catch (IOException | MalformedException | IllegalArgumentException unusable) {
+            return Optional.empty();
+        }
+    }
+
+    void deleteRecord(String kind) throws IOException {
+        Files.deleteIfExists(recordFile(kind));
+    }
+
+    private Path recordFile(String kind) {
+        return directory.resolve(name + "." + kind);
+    }
+
     Path failureFile() {
         return directory.resolve(stagedName + FAILED);
     }
 
-    private static String identify(Saved saved) {
+    /** Returns a digest of the cluster and the releases, which does not depend on the revision. */
+    static String identify(Saved saved) {
         StringBuilder releases = new StringBuilder(saved.clusterId());
         for (FileContent file : saved.state().files()) {
             releases.append('\n').append(file.cluster() + "/" + file.file() + "@" + file.release());
@@ -202,7 +226,7 @@ final class SnapshotStore {
         return hash(releases.toString(), 16);
     }
 
-    private static byte[] encoded(Encoder payload, Saved saved) {
+    static byte[] encoded(Encoder payload, Saved saved) {
         payload.text(saved.clusterId()).varint(saved.savedMillis());
         return ConfigCodec.write(payload, saved.state()).toArray();
     }
@@ -360,7 +384,7 @@ final class SnapshotStore {
                 .sorted(Comparator.comparing(SnapshotStore::revisionOf).reversed());
     }
 
-    private static Saved read(Decoder in) {
+    static Saved read(Decoder in) {
         Saved saved = new Saved(in.text(), in.varint(), ConfigCodec.readUpdate(in));
         in.expectEnd();
         if (!saved.state().complete()) throw new MalformedException("not complete");

@@ -67,7 +67,7 @@ final class WorkingCache {
                 .map(reason -> "it failed before the restart: " + reason + retry);
     }
 
-    private static SnapshotStore.Saved toSaved(ConfigSnapshot snapshot, String clusterId) {
+    static SnapshotStore.Saved toSaved(ConfigSnapshot snapshot, String clusterId) {
         return new SnapshotStore.Saved(clusterId, snapshot.receivedMillis(), snapshot.toUpdate());
     }
 }

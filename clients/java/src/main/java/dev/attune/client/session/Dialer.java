@@ -3,7 +3,9 @@ package dev.attune.client.session;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,8 @@ final class Dialer {
 
     // Guarded by this.
     private final List<Link> opening = new ArrayList<>();
+    // The addresses whose attempts have failed since the last connection.
+    private final Set<URI> failed = new HashSet<>();
     private @Nullable Link spare;
     private @Nullable URI preferred;
     private List<URI> endpoints;
@@ -93,7 +97,9 @@ final class Dialer {
      * @param except a node that is connected but unresponsive; null for none
      */
     synchronized void dial(long now, @Nullable URI except) {
-        if (opening.removeIf(Link::isClosed) && opening.isEmpty()) rest(now);
+        List<Link> ended = opening.stream().filter(Link::isClosed).toList();
+        ended.forEach(link -> failed.add(link.endpoint()));
+        if (opening.removeAll(ended) && opening.isEmpty()) rest(now);
         if (now - spreadUntilNanos < 0 && !owner.awaitsAnswers()) return;
         int askable = endpoints.size() - (except == null ? 0 : 1);
         if (opening.size() >= Math.min(AT_ONCE_MAX, askable)) return;
@@ -101,6 +107,11 @@ final class Dialer {
         boolean due =
                 opening.isEmpty() ? now - restUntilNanos >= 0 : now - dialledNanos >= waitMillis * NANOS_PER_MILLI;
         if (due) ask(new Link(next(except), owner, nanoClock), now);
+    }
+
+    /** Returns whether every address has failed since the last connection. A single one may be a load balancer, so it must fail twice. */
+    synchronized boolean hasTriedAll() {
+        return failed.containsAll(endpoints) && (failed.size() > 1 || failures > 1);
     }
 
     /** Opens a second link, for a handover. */
@@ -172,6 +183,7 @@ final class Dialer {
     /** Records a successful connection, and cancels the other attempts. */
     synchronized void found(Link used) {
         failures = 0;
+        failed.clear();
         endSpread();
         for (Link each : List.copyOf(opening)) if (each != used) each.close("another member answered first");
         opening.clear();

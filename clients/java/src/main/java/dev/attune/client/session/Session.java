@@ -193,6 +193,11 @@ public final class Session implements AutoCloseable {
         return current != null && current.isReady();
     }
 
+    /** Returns whether the attempts to connect have failed at every node. A first attempt that is still in progress has not. */
+    public boolean isUnreachable() {
+        return !isConnected() && dialer.hasTriedAll();
+    }
+
     /** Returns the time without contact with the cluster, or 0. Time on an isolated read replica is included. */
     public long silentNanos() {
         Link current = link;

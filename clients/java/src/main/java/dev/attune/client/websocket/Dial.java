@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens WebSocket connections. Thread-safe.
  *
- * @param timeout the timeout of all steps together. It cannot interrupt a DNS lookup
+ * @param timeout how long to wait for the TCP connection, and then for all handshakes together. A DNS lookup has no timeout
  * @param trust the TLS context; null for the JDK's default
  * @param proxies selects an HTTP or SOCKS 5 proxy, of which the first is used; null for none
  * @param workers runs listeners that may block, and must start each task immediately
@@ -68,12 +68,12 @@ public record Dial(
     private WebSocket open(
             URI endpoint, @Nullable String authorization, WebSocket.Listener listener, boolean asksForUpgrade)
             throws IOException {
-        long until = System.nanoTime() + timeout.toNanos();
         boolean secure = endpoint.getScheme().equals("wss");
         HostAndPort server = HostAndPort.of(endpoint);
         Proxy proxy = selectProxy(URI.create((secure ? "https://" : "http://") + server + endpoint.getRawPath()));
-        SocketChannel channel = TcpConnector.connect(resolveFirstHop(proxy, server), until);
-        try (ConnectDeadline deadline = new ConnectDeadline(channel, until)) {
+        SocketChannel channel =
+                TcpConnector.connect(resolveFirstHop(proxy, server), System.nanoTime() + timeout.toNanos());
+        try (ConnectDeadline deadline = new ConnectDeadline(channel, System.nanoTime() + timeout.toNanos())) {
             Wire wire = new PlainWire(channel);
             if (proxy.type() != Proxy.Type.DIRECT)
                 ProxyTunnel.open(proxy.type(), new HandshakeExchange(wire, deadline), server);

@@ -48,6 +48,25 @@ final class SessionStartTest {
     }
 
     @Test
+    void cluster_isUnreachable_onlyWhileEveryNodeHasFailed() {
+        members.dead.add(ENDPOINTS.get(0));
+        members.overloaded.add(ENDPOINTS.get(1));
+        Session session = session(1);
+        run(session, 10_000);
+        assertThat(session.isUnreachable()).as("one attempt is in progress").isFalse();
+
+        members.open.get(0).receiver().closed("killed");
+        run(session, 10_000);
+        assertThat(session.isUnreachable()).isTrue();
+
+        members.greet();
+        members.open.get(0).receiver().closed("killed");
+        assertThat(session.isUnreachable())
+                .as("failures before the last connection")
+                .isFalse();
+    }
+
+    @Test
     void severalAnswer_oneIsKept() {
         Session session = session(1);
         run(session, 400);

@@ -201,6 +201,20 @@ final class WorkloadIdentityTest {
         }
     }
 
+    @Test
+    void podInAnotherNamespace_isRefusedWithItsSubject() throws Exception {
+        try (AttuneClient client = AttuneClient.builder()
+                        .endpoints("http://127.0.0.1:" + node.port())
+                        .token(issuer.sign("system:serviceaccount:default:orders", Map.of()))
+                        .snapshotDirectory(null)
+                        .startTimeout(TIMEOUT)
+                        .build();
+                Config config = client.config(InstanceSpec.of("pod", "prod", "orders"))) {
+            assertThat(config.failure().orElseThrow())
+                    .hasMessageEndingWith("The token belongs to workload:system:serviceaccount:default:orders.");
+        }
+    }
+
     private static boolean hasSnapshot(Path cache) throws IOException {
         try (Stream<Path> files = Files.list(cache)) {
             return files.anyMatch(each -> each.toString().endsWith(".snapshot"));

@@ -10,12 +10,15 @@ import dev.attune.client.config.ConfigSource;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,6 +142,74 @@ class ConfigSessionTest {
             assertThat(config.source()).isEqualTo(ConfigSource.SNAPSHOT);
             assertThat(config.getString("b", "")).isEqualTo("x");
             assertThat(config.age()).isGreaterThanOrEqualTo(Duration.ZERO);
+        }
+    }
+
+    @Test
+    @DisplayName("S3: a process that is slow to connect starts with the current release, not with its cache")
+    void slowProcess_doesNotTakeItsCache() {
+        runStart(member.endpoint(), true);
+        files.put("application.properties", "a=2");
+        CompletableFuture<String> slowToken = new CompletableFuture<>();
+        try (AttuneClient client = AttuneClient.builder()
+                .endpoints(member.endpoint())
+                .tokenSource(() -> Thread.currentThread().getName().equals("attune-session")
+                        ? slowToken
+                                .completeOnTimeout("reader", 1, TimeUnit.SECONDS)
+                                .join()
+                        : "reader")
+                .snapshotDirectory(directory)
+                .connectTimeout(Duration.ofMinutes(1))
+                .startTimeout(Duration.ofMinutes(1))
+                .build()) {
+            assertThat(client.config(ORDERS).getInt("a", 0)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void silentNode_endsTheWaitBeforeTheStartTimeout() throws Exception {
+        runStart(member.endpoint(), true);
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                AttuneClient client = AttuneClient.builder()
+                        .endpoints("127.0.0.1:" + silent.getLocalPort())
+                        .token("reader")
+                        .snapshotDirectory(directory)
+                        .connectTimeout(Duration.ofMillis(100))
+                        .startTimeout(Duration.ofHours(1))
+                        .build()) {
+            assertThat(client.config(ORDERS).source()).isEqualTo(ConfigSource.SNAPSHOT);
+        }
+    }
+
+    @Test
+    void unfinishedStart_isNotRepeatedFromTheCache_unlessTheEarlierReleaseFailsToo() {
+        String endpoint = member.endpoint();
+        assertThat(runStart(endpoint, true)).isEqualTo(1);
+        files.put("application.properties", "a=2");
+        assertThat(runStart(endpoint, false)).isEqualTo(2);
+        assertThat(runStart(endpoint, false)).as("the server decides").isEqualTo(2);
+        member.cutForGood();
+
+        assertThat(runStart(endpoint, true)).isEqualTo(1);
+        assertThat(runStart(endpoint, false)).isEqualTo(1);
+        assertThat(runStart(endpoint, false))
+                .as("the release was not the cause")
+                .isEqualTo(2);
+        assertThat(runStart(endpoint, false)).isEqualTo(1);
+        assertThat(runStart(endpoint, true)).isEqualTo(2);
+        assertThat(runStart(endpoint, false)).isEqualTo(2);
+        assertThat(runStart(endpoint, true)).as("it has worked before").isEqualTo(2);
+    }
+
+    /** Returns the value that a process starts with. One that does not finish reports nothing, as if it were killed. */
+    private int runStart(String endpoint, boolean finishes) {
+        try (AttuneClient client = client(endpoint);
+                Config config = client.config(ORDERS)) {
+            config.markStarting();
+            awaitSaved(config.revision());
+            if (finishes) config.markStarted();
+            return config.getInt("a", 0);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,6 +19,8 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.config.ConfigDataResourceNotFoundException;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -171,6 +174,32 @@ class ImportTest {
                 assertThat(context.getEnvironment().getProperty("a")).isEqualTo("saved");
             }
         }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void releaseThatFailedAStart_isNotTakenFromTheCache(
+            TestServer server, @TempDir Path directory, CapturedOutput log) {
+        Function<String, ConfigurableApplicationContext> start = endpoint -> app(
+                server,
+                "failing",
+                Application.class,
+                Started.copiesIn(directory),
+                "attune.start.local-copies=true",
+                "logging.level.dev.attune.spring.source=INFO",
+                "attune.endpoints=" + endpoint);
+        server.put("test", "failing", "application.yaml", "spring.task.execution.pool.core-size: 2");
+        start.apply(server.endpoint()).close();
+        server.put("test", "failing", "application.yaml", "spring.task.execution.pool.core-size: many");
+        assertThatThrownBy(() -> start.apply(server.endpoint())).hasStackTraceContaining("many");
+
+        start.apply("127.0.0.1:1").close();
+
+        assertThat(log.getAll())
+                .containsSubsequence(
+                        "Configuration of test/failing from the server: application.yaml (release 1)",
+                        "Configuration of test/failing from the server: application.yaml (release 2)",
+                        "Configuration of test/failing from the offline cache: application.yaml (release 1)");
     }
 
     private static boolean hasCopy(Path directory) {

@@ -42,6 +42,50 @@ class ServiceRegistrationsTest {
         }
     }
 
+    /** These have the shape of Eureka's types, whose library would configure itself in all other tests. */
+    public enum Status {
+        UP,
+        DOWN
+    }
+
+    public interface HealthHandler {
+        Status getStatus(Status current);
+    }
+
+    static class EurekaRegistry extends Registry {}
+
+    public static class EurekaEntry extends Entry {
+        private HealthHandler handler = current -> Status.UP;
+
+        public Object getEurekaClient() {
+            return this;
+        }
+
+        public HealthHandler getHealthCheckHandler() {
+            return handler;
+        }
+
+        public void registerHealthCheck(HealthHandler replacement) {
+            handler = replacement;
+        }
+    }
+
+    @Test
+    void eurekasHealthCheck_cannotRegisterTheApplicationAgain() {
+        try (GenericApplicationContext context = new GenericApplicationContext()) {
+            context.registerBean(EurekaRegistry.class, EurekaRegistry::new);
+            context.registerBean(EurekaEntry.class, EurekaEntry::new);
+            context.refresh();
+
+            assertThat(ServiceRegistrations.deregister(context)).hasSeconds(95);
+
+            assertThat(context.getBean(EurekaEntry.class)
+                            .getHealthCheckHandler()
+                            .getStatus(Status.UP))
+                    .isEqualTo(Status.DOWN);
+        }
+    }
+
     @Test
     void drain_leavesTheRegistry_andWaitsOnlyIfTheApplicationIsRegistered() {
         try (GenericApplicationContext context = new GenericApplicationContext()) {

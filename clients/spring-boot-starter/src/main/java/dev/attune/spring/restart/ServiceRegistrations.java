@@ -4,8 +4,10 @@ import dev.attune.spring.adapter.support.LibraryCalls;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.ResolvableType;
@@ -31,17 +33,33 @@ public final class ServiceRegistrations {
         for (Object registry : listBeans(context, registryType)) {
             Class<?> accepted = ResolvableType.forClass(registryType, ClassUtils.getUserClass(registry))
                     .resolveGeneric();
+            boolean eureka = registry.getClass().getSimpleName().startsWith("Eureka");
             for (Object registration : accepted == null ? List.of() : listBeans(context, accepted)) {
                 try {
+                    if (eureka) keepDown(LibraryCalls.get(registration, "getEurekaClient"));
                     LibraryCalls.call(registry, "deregister", registration);
                 } catch (RuntimeException e) {
                     LOG.warn("Could not leave the service registry before the restart", e);
                 }
-                if (registry.getClass().getSimpleName().startsWith("Eureka")) delay = EUREKA_CLIENT_DELAY;
+                if (eureka) delay = EUREKA_CLIENT_DELAY;
                 else if (delay.isZero()) delay = CLIENT_DELAY;
             }
         }
         return delay;
+    }
+
+    /**
+     * Leaving Eureka only sets a status, which its health check overwrites, so that check is replaced. The client keeps running, because
+     * the application still looks up other services.
+     */
+    private static void keepDown(Object eurekaClient) {
+        Class<?> type = ClassUtils.getMethod(eurekaClient.getClass(), "getHealthCheckHandler")
+                .getReturnType();
+        MethodInterceptor down = call -> call.getMethod().getName().equals("getStatus")
+                ? call.getMethod().getReturnType().getField("DOWN").get(null)
+                : "DOWN";
+        LibraryCalls.call(
+                eurekaClient, "registerHealthCheck", new ProxyFactory(type, down).getProxy(type.getClassLoader()));
     }
 
     private static List<Object> listBeans(ApplicationContext context, Class<?> type) {

@@ -6,7 +6,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.text.UrlCredentials;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.commons.logging.Log;
 import org.springframework.boot.context.config.ConfigData;
 import org.springframework.boot.context.config.ConfigDataLoader;
@@ -53,8 +52,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
         // Variants for profiles may be missing, and were logged together with the plain files.
         if (selection.profile() != null) return;
         if (config.source() == ConfigSource.SNAPSHOT)
-            log.warn("no node answers ("
-                    + resource.connection().client().connectionStatus() + "); "
+            log.warn(describeFailure(resource.connection(), config) + "; "
                     + selection.application() + " starts with its offline cache, which is "
                     + config.age().toSeconds()
                     + " s old");
@@ -74,11 +72,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
 
     private void nothing(AttuneConfigDataResource resource, Config config) {
         AttuneConnection connection = resource.connection();
-        Optional<AttuneException> refusal = connection.client().refusal();
-        String why = config.failure()
-                .or(() -> refusal)
-                .map(failure -> failure.code() + ": " + failure.getMessage())
-                .orElseGet(() -> "no node answers (" + connection.client().connectionStatus() + ")");
+        String why = describeFailure(connection, config);
         if (!resource.isOptional())
             throw new AttuneImportException(
                     resource + " could not be read from "
@@ -89,6 +83,12 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                             + " To let the application start without Attune, import optional:attune: instead.");
         if (resource.selection().profile() == null)
             log.warn(resource + " was not read: " + why + "; the application starts with its bundled configuration");
+    }
+
+    private static String describeFailure(AttuneConnection connection, Config config) {
+        return config.failure()
+                .map(failure -> failure.code() + ": " + failure.getMessage())
+                .orElseGet(() -> "no node answers (" + connection.client().connectionStatus() + ")");
     }
 
     private static String advise(AttuneConfigDataResource resource, Config config) {

@@ -283,6 +283,10 @@ public final class AttuneConnection implements AutoCloseable {
         return closed;
     }
 
+    List<Config> listConfigs() {
+        return subscriptions.values().stream().map(Subscription::config).toList();
+    }
+
     /** Returns the imported applications by name. */
     public Collection<String> applications() {
         return List.copyOf(subscriptions.keySet());

@@ -78,7 +78,7 @@ public record AttuneProperties(
     /**
      * Startup settings for when no node responds.
      *
-     * @param timeout How long to wait for a node when there is no offline cache.
+     * @param timeout How long to wait for a node that is connected, or when there is no offline cache.
      * @param localCopies Whether to keep an offline cache, which is used when no node responds at startup.
      * @param directory Directory of the offline cache. Defaults to .attune/snapshots in the home directory.
      */

@@ -1,36 +1,26 @@
 package dev.attune.spring.source;
 
+import dev.attune.client.config.Config;
 import dev.attune.spring.restart.HealthCheck;
+import dev.attune.spring.restart.ProbeFilters;
 import dev.attune.spring.restart.ProbeLog;
-import dev.attune.spring.restart.ServiceRegistrations;
-import java.time.Duration;
+import dev.attune.spring.restart.RestartShutdown;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.availability.AvailabilityChangeEvent;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/** Reports a failed start to the server, and stops the application when a rollout restarts it. */
+/** Records and reports the outcome of a start, and stops the application when a rollout restarts it. */
 final class RestartListener implements ApplicationListener<SpringApplicationEvent>, Ordered {
-    private static final Log LOG = LogFactory.getLog(RestartListener.class);
-    // EX_TEMPFAIL. A supervisor that restarts only after failures starts the process again too.
-    private static final int EXIT_CODE = 75;
-
-    private final AtomicBoolean stopping = new AtomicBoolean();
     private final ProbeLog probes = new ProbeLog(System::nanoTime);
     // A start can fail before there is a context.
     private @Nullable ConfigurableEnvironment environment;
@@ -54,14 +44,16 @@ final class RestartListener implements ApplicationListener<SpringApplicationEven
 
         if (event instanceof ApplicationPreparedEvent prepared) prepare(connection, prepared.getApplicationContext());
         if (event instanceof ApplicationStartedEvent) connection.setStarting(false);
-        if (event instanceof ApplicationReadyEvent ready) enableRestarts(connection, ready.getApplicationContext());
+        if (event instanceof ApplicationReadyEvent ready) finishStart(connection, ready.getApplicationContext());
         if (event instanceof ApplicationFailedEvent failed) report(connection, failed.getException());
     }
 
     private void prepare(AttuneConnection connection, ConfigurableApplicationContext context) {
         connection.setStarting(true);
+        connection.listConfigs().forEach(Config::markStarting);
         if (!connection.isRestartable()) return;
         context.getBeanFactory().addBeanPostProcessor(probes);
+        ProbeFilters.register(context, probes);
         // Before version 3.4, Spring Boot drops the requests in progress by default.
         context.getEnvironment()
                 .getPropertySources()
@@ -69,41 +61,21 @@ final class RestartListener implements ApplicationListener<SpringApplicationEven
     }
 
     private static void report(AttuneConnection connection, Throwable failure) {
+        // The start may have failed before its context was prepared.
+        connection.listConfigs().forEach(Config::markStarting);
         if (!connection.isObserver())
             connection.findOwnConfig().ifPresent(config -> config.reportStartFailure(failure));
         connection.close();
     }
 
-    private void enableRestarts(AttuneConnection connection, ConfigurableApplicationContext context) {
-        AttuneRestartProperties settings = connection.restartProperties();
+    private void finishStart(AttuneConnection connection, ConfigurableApplicationContext context) {
         // Spring Cloud's bootstrap context is ready long before the application.
-        if (!connection.isRestartable()
-                || context.getBeanNamesForType(AttuneConnection.class, false, false).length == 0) return;
+        if (context.getBeanNamesForType(AttuneConnection.class, false, false).length == 0) return;
+        connection.listConfigs().forEach(Config::markStarted);
+        if (!connection.isRestartable()) return;
+        AttuneRestartProperties settings = connection.restartProperties();
         HealthCheck check = new HealthCheck(context, probes);
-        for (String application : connection.applications())
-            connection
-                    .config(application)
-                    .onRestart(settings.minUptime(), () -> stop(context, settings.drain()), check);
-    }
-
-    @SuppressWarnings("SystemExitOutsideMain")
-    private void stop(ConfigurableApplicationContext context, Duration drain) {
-        if (stopping.getAndSet(true)) return;
-        try {
-            AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
-            Duration registryDelay = ServiceRegistrations.deregister(context);
-            boolean configured = Binder.get(context.getEnvironment())
-                    .bind("attune.restart.drain", Duration.class)
-                    .isBound();
-            Duration wait = configured || registryDelay.isZero() ? drain : registryDelay;
-            LOG.info("Restarting: refusing traffic, and exiting with code " + EXIT_CODE + " in " + wait.toSeconds()
-                    + " s");
-            Thread.sleep(wait.toMillis());
-            context.close();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            System.exit(EXIT_CODE);
-        }
+        RestartShutdown shutdown = new RestartShutdown(context, settings.drain(), connection::close);
+        for (Config config : connection.listConfigs()) config.onRestart(settings.minUptime(), shutdown, check);
     }
 }

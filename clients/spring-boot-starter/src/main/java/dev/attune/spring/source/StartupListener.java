@@ -1,5 +1,8 @@
 package dev.attune.spring.source;
 
+import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FileContent;
 import java.util.List;
 import java.util.Objects;
 import org.apache.commons.logging.Log;
@@ -19,9 +22,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Checks the versions and settings of a starting application, and closes connections that nothing will use. */
+/** Checks the versions and settings of a starting application, logs its releases, and closes connections that nothing will use. */
 final class StartupListener implements ApplicationListener<SpringApplicationEvent> {
     private static final Log LOG = LogFactory.getLog(StartupListener.class);
+    private static final int LOGGED_FILES_MAX = 20;
 
     /** Created by Spring Boot. */
     StartupListener() {}
@@ -63,6 +67,30 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
                         .forEach(source -> environment.getPropertySources().remove(source.getName()));
         if (connection.isReading()) checkSettings(connection.properties(), environment);
         connection.reads().attributeOtherReadsTo(KeyReadLog.KeyReader.STARTUP);
+        if (connection.isReading() && !connection.isClosed())
+            for (String application : connection.applications())
+                LOG.info("Configuration of " + connection.properties().environment() + "/" + application
+                        + describe(connection.config(application).snapshot()));
+    }
+
+    private static String describe(ConfigSnapshot snapshot) {
+        List<String> files = snapshot.files().values().stream()
+                .limit(LOGGED_FILES_MAX)
+                .map(StartupListener::describe)
+                .toList();
+        int more = snapshot.files().size() - files.size();
+        String list =
+                files.isEmpty() ? "no files" : String.join(", ", files) + (more > 0 ? " and " + more + " more" : "");
+        return switch (snapshot.source()) {
+            case CENTRE -> " from the server: " + list;
+            case SNAPSHOT -> " from the offline cache: " + list;
+            case NONE -> ": none";
+        };
+    }
+
+    private static String describe(FileContent file) {
+        String overlay = file.cluster().equals(Coordinate.DEFAULT_CLUSTER) ? "" : " of overlay " + file.cluster();
+        return file.file() + " (release " + file.release() + overlay + ")";
     }
 
     /** Compares the settings that the import used with those of the complete environment, including profiles. */

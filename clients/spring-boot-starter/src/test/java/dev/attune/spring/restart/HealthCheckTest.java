@@ -1,11 +1,14 @@
 package dev.attune.spring.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.spring.adapter.support.LibraryCalls;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -17,6 +20,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
@@ -29,6 +33,7 @@ class HealthCheckTest {
             : "org.springframework.boot.health.contributor.";
 
     private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final CountDownLatch end = new CountDownLatch(1);
     private final AtomicLong nanos = new AtomicLong();
     private final ProbeLog probes = new ProbeLog(nanos::get);
     private final ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
@@ -55,6 +60,7 @@ class HealthCheckTest {
             if (method.getDeclaringClass() == Object.class) return method.invoke(name, arguments);
             Object builder = BeanUtils.instantiateClass(ClassUtils.resolveClassName(HEALTH + "Health$Builder", null));
             String failure = failures.get(name);
+            if ("hangs".equals(failure)) end.await();
             if (failure == null) LibraryCalls.call(builder, "up");
             else LibraryCalls.call(builder, "down", new IllegalStateException(failure));
             return LibraryCalls.get(builder, "build");
@@ -63,6 +69,7 @@ class HealthCheckTest {
 
     @AfterEach
     void close() {
+        end.countDown();
         context.close();
     }
 
@@ -78,9 +85,12 @@ class HealthCheckTest {
                 .contains("it is less healthy than before its restart: the health indicator redis is DOWN"
                         + " (java.lang.IllegalStateException: connection refused)");
         assertThat(check.awaitRecovery("")).as("without a baseline").isEmpty();
+        assertThat(check.describeUnchecked(""))
+                .contains("health was not compared for mail, redis: not up now, and unknown before");
 
         failures.clear();
         assertThat(check.awaitRecovery(before)).as("a repair").isEmpty();
+        assertThat(check.describeUnchecked("")).isEmpty();
         AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
         assertThat(check.awaitRecovery(before))
                 .contains("it is not ready after its restart: its readiness state is REFUSING_TRAFFIC");
@@ -100,5 +110,54 @@ class HealthCheckTest {
         assertThat(check.awaitRecovery("healthy; probed")).isEmpty();
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(30));
         assertThat(check.describeHealth()).as("the requests have stopped").isEqualTo("healthy");
+    }
+
+    @Test
+    void indicatorThatHangs_hidesNoOther_andNeverPassesSilently() throws Exception {
+        HealthCheck impatient = new HealthCheck(context, probes, Duration.ofMillis(200));
+        failures.put("redis", "hangs");
+        String before = await().atMost(Duration.ofMinutes(1))
+                .until(impatient::describeHealth, "down: redis; unresponsive: redis"::equals);
+        assertThat(impatient.awaitRecovery("healthy").orElseThrow()).contains("redis does not respond");
+
+        failures.put("redis", "connection refused");
+        assertThat(check.awaitRecovery(before)).isEmpty();
+        assertThat(check.describeUnchecked(before).orElseThrow()).startsWith("health was not compared for redis");
+
+        failures.put("mail", "wrong port");
+        assertThat(check.awaitRecovery(before).orElseThrow()).contains("mail is DOWN");
+    }
+
+    @Test
+    void eachPathThatAPlatformProbed_mustPassAgain() throws Exception {
+        probes.recordRequest("/started").accept(200);
+        for (int i = 0; i < 2; i++) {
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
+            probes.recordRequest("/").accept(200);
+            probes.recordRequest("/live").accept(200);
+        }
+        String before = check.describeHealth();
+        ProbeLog later = new ProbeLog(nanos::get);
+        HealthCheck next = new HealthCheck(context, later);
+
+        later.recordRequest("/live").accept(200);
+        later.recordRequest("/").accept(404);
+        assertThat(next.awaitRecovery(before).orElseThrow()).contains("the probes of / passed before");
+
+        later.recordRequest("/").accept(200);
+        assertThat(next.awaitRecovery(before)).isEmpty();
+    }
+
+    @Test
+    void missingProbe_isNoted_onlyForAWebServerOnKubernetes() {
+        TestPropertyValues.of("local.server.port=8080", "spring.main.cloud-platform=none")
+                .applyTo(context);
+        assertThat(check.describeUnchecked("healthy")).isEmpty();
+        TestPropertyValues.of("spring.main.cloud-platform=kubernetes").applyTo(context);
+        assertThat(check.describeUnchecked("healthy")).contains("no probe was seen");
+        probes.recordRequest("/").accept(503);
+        assertThat(check.describeUnchecked("healthy")).contains("no probe of / has passed");
+        probes.recordRequest("/").accept(200);
+        assertThat(check.describeUnchecked("healthy")).isEmpty();
     }
 }

@@ -22,6 +22,8 @@ public abstract class Call<T> extends CompletableFuture<T> {
     volatile long retryAtNanos;
     volatile boolean waitsForRetry;
     volatile boolean maybeDone;
+    // What the node said of an outcome that is still open; empty for nothing.
+    volatile String openOutcome = "";
     int attempts;
 
     /**

@@ -292,7 +292,8 @@ public final class Session implements AutoCloseable {
 
     private void expire(Call<?> call) {
         if (!calls.take(call)) return;
-        if (call.mutation && (call.maybeDone || call.sentOn != null))
+        if (!call.openOutcome.isEmpty()) call.failed(ErrorCode.OUTCOME_UNKNOWN, call.openOutcome);
+        else if (call.mutation && (call.maybeDone || call.sentOn != null))
             call.failed(ErrorCode.OUTCOME_UNKNOWN, "no answer within the deadline; " + trouble);
         else call.failed(ErrorCode.DEADLINE_EXCEEDED, "no answer within the deadline; " + trouble);
     }
@@ -514,6 +515,8 @@ public final class Session implements AutoCloseable {
                 return;
             }
             if (code == ErrorCode.OUTCOME_UNKNOWN && call.mutation) call.maybeDone = true;
+            if (code == ErrorCode.OUTCOME_UNKNOWN && failure.retryAfterMillis() > 0)
+                call.openOutcome = failure.message();
             long now = nanoClock.getAsLong();
             long delay = Math.max(failure.retryAfterMillis(), options.retry().delayMillis(call.attempts++, random));
             call.retryAtNanos = now + delay * NANOS_PER_MILLI;

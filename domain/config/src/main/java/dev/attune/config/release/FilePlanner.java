@@ -275,15 +275,23 @@ public final class FilePlanner {
                 stable);
     }
 
-    /** Fails with {@code FAILED_PRECONDITION} if a rollout has locked the file. */
+    /** Fails with {@code FAILED_PRECONDITION} if a rollout has locked the file, and with {@code OVERLOADED} if a write has. */
     public static void requireFree(Coordinate file, Pointer pointer) {
         RolloutLock hold = pointer.hold();
         if (hold == null) return;
+        if (hold.isOfWrite()) throw refuseAsBusy();
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 "Rollout " + hold.rollout() + " of " + file.environment() + " is changing " + file
                         + " (expected: wait until it has ended, or abort it: attune rollout abort "
                         + file.environment() + " " + hold.rollout() + ")");
+    }
+
+    /** Returns the error for a file with an open write. */
+    public static AttuneException refuseAsBusy() {
+        return new AttuneException(
+                ErrorCode.OVERLOADED,
+                "An earlier write of the file is still being delivered. Try again, or replace it with a rollback or --strategy immediate.");
     }
 
     /** Returns the error for a file that does not exist. */

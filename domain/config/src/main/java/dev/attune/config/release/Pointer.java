@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeMillis the time of that move, in epoch milliseconds
  * @param revision the store revision of that move, which the next move compares
  * @param gray the canary rules, in order; empty for none
- * @param hold the lock of a rollout in progress, or null. While it is set, only that rollout may move the pointer
+ * @param hold the lock of a write or rollout in progress, or null. While it is set, only its holder may move the pointer
  */
 public record Pointer(
         long stable,
@@ -107,19 +108,34 @@ public record Pointer(
      * rollout's release if the instance is in its cohort, else the stable release.
      */
     public long releaseFor(InstanceSpec instance) {
-        for (GrayRule rule : gray) if (rule.audience().matches(instance, rule.salt())) return rule.release();
-        return hold != null && hold.cohort().contains(instance) ? hold.release() : stable;
+        return findCanaryRelease(instance)
+                .orElse(hold != null && hold.cohort().contains(instance) ? hold.release() : stable);
     }
 
-    /** Returns the release that an instance gets after the file's rollout has switched all instances. */
-    public long releaseAfterSwitch(InstanceSpec instance) {
-        for (GrayRule rule : gray) if (rule.audience().matches(instance, rule.salt())) return rule.release();
-        return hold == null ? stable : hold.release();
+    /** Returns the release of the first canary rule that matches an instance. */
+    public OptionalLong findCanaryRelease(InstanceSpec instance) {
+        for (GrayRule rule : gray)
+            if (rule.audience().matches(instance, rule.salt())) return OptionalLong.of(rule.release());
+        return OptionalLong.empty();
+    }
+
+    /** Returns the number of the rollout that has locked the file; 0 if it is free, or only a checked write has locked it. */
+    public long findRollout() {
+        return hold == null || hold.isOfWrite() ? 0 : hold.rollout();
+    }
+
+    /** Returns whether every instance gets the same release from both pointers. */
+    public boolean servesSameAs(Pointer other) {
+        return stable == other.stable && gray.equals(other.gray) && !hasCohort() && !other.hasCohort();
+    }
+
+    private boolean hasCohort() {
+        return hold != null && !hold.cohort().isEmpty();
     }
 
     /** Whether every instance gets the stable release. */
     public boolean isSameForAll() {
-        return gray.isEmpty() && (hold == null || hold.cohort().isEmpty());
+        return gray.isEmpty() && !hasCohort();
     }
 
     /** Returns the numbers of all releases that an instance gets, or may get from a rollout in progress. */
@@ -175,7 +191,12 @@ public record Pointer(
 
     /** Reads what {@link #encode} wrote under this key. */
     public static Pointer decode(KeyValue stored) {
-        Decoder in = new Decoder(stored.value());
+        return decode(stored.value(), stored.modRevision());
+    }
+
+    /** Reads what {@link #encode} wrote at this revision. */
+    public static Pointer decode(Bytes stored, long revision) {
+        Decoder in = new Decoder(stored);
         int form = in.byteValue();
         if (form < FORM || form > FORM_HELD)
             throw new MalformedException("pointer form: " + form + " (expected: 1..3)");
@@ -187,7 +208,7 @@ public record Pointer(
             long timeMillis = in.varint();
             List<GrayRule> gray = form == FORM ? List.of() : GrayCodec.read(in);
             RolloutLock hold = form == FORM_HELD ? RolloutLock.read(in) : null;
-            return new Pointer(stable, latest, sha256, author, timeMillis, stored.modRevision(), gray, hold);
+            return new Pointer(stable, latest, sha256, author, timeMillis, revision, gray, hold);
         } catch (IllegalArgumentException e) {
             throw new MalformedException(String.valueOf(e.getMessage()), e);
         }

@@ -61,6 +61,7 @@ public record CompatibilityLevel(int number) {
         WEAK_PASSWORDS_REFUSED(3, "A new password needs 15 characters, and must not be easy to guess."),
         LDAP_GROUP_BASE_REQUIRED(3, "LDAP logins fail on a node without --ldap-group-base-dn."),
         SILENCE_REFUSES(3, "A checked write is refused if no connected instance of an application votes on it."),
+        SDK_WRITES_AWAIT_OUTCOME(3, "A write of the SDK does not succeed while instances are still applying it."),
         DRY_RUN_VOTE_REFUSES(3, "attune apply --dry-run fails if a running instance rejects the files."),
         WRITES_RESTART(3, "In an environment with --restart, set, put and rollback also restart instances."),
         OLD_ROLLBACKS_GATED(

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -50,7 +51,7 @@ final class HeldPointerTest {
         assertThat(held.latest()).isEqualTo(8);
         assertThat(held.hold()).isEqualTo(new RolloutLock(7, 8, 3, Cohort.NOBODY));
         assertThat(held.releaseFor(ONE)).isEqualTo(3);
-        assertThat(held.releaseAfterSwitch(ONE)).isEqualTo(8);
+        assertThat(held.findCanaryRelease(ONE)).isEmpty();
         assertThat(held.sha256()).isEqualTo(current.sha256());
         assertThat(held.served()).containsExactly(3L, 8L);
         assertThat(held.isSameForAll()).isTrue();
@@ -87,7 +88,7 @@ final class HeldPointerTest {
         assertThat(held.releaseFor(TWO)).isEqualTo(3);
         assertThat(held.releaseFor(InstanceSpec.of("one", "prod", "other"))).isEqualTo(3);
         assertThat(held.releaseFor(both)).isEqualTo(5);
-        assertThat(held.releaseAfterSwitch(both)).isEqualTo(5);
+        assertThat(held.findCanaryRelease(both)).hasValue(5);
         assertThat(read(held)).isEqualTo(held);
     }
 
@@ -178,7 +179,7 @@ final class HeldPointerTest {
         Pointer held = moved(planner.delete(FILE, Optional.of(current), TxnAttachments.NOTHING, BY_SEVEN));
         assertThat(held.hold()).isEqualTo(new RolloutLock(7, 0, 3, Cohort.NOBODY));
         assertThat(held.releaseFor(ONE)).isEqualTo(3);
-        assertThat(held.releaseAfterSwitch(ONE)).isZero();
+        assertThat(Objects.requireNonNull(held.hold()).release()).isZero();
         assertThat(held.served()).containsExactly(3L);
 
         RolloutLock staged = RolloutLock.of(7, 0, 3).with(Cohort.of(List.of(new Cohort.Named("orders", "one"))));

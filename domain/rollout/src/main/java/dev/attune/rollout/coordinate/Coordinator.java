@@ -17,6 +17,8 @@ import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.FleetRules;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.rules.RolloutReasons;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,13 +48,14 @@ public final class Coordinator {
     public static Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
         Phase phase = rollout.record().phase();
         if (phase == Phase.QUEUED) return leaveQueue(rollout, around);
-        if (phase == Phase.PENDING) return writeTargets(rollout, around);
+        if (phase == Phase.PENDING) return addTargets(rollout, around).or(() -> start(rollout, around));
         if (phase.isEnd()) return Optional.empty();
         RestartSequence restarts = new RestartSequence(rollout, around);
         return giveUpOnAbsent(rollout, around, restarts)
                 .or(restarts::dropReplaced)
                 .or(restarts::expire)
                 .or(() -> failIfNeeded(rollout, around, Map.of()))
+                .or(() -> requireConfirmation(rollout, around))
                 .or(() -> replaceCanaries(rollout, around))
                 .or(() -> await(rollout, around, restarts));
     }
@@ -119,7 +122,7 @@ public final class Coordinator {
         return Optional.of(new Transition.Move(next, taken, false));
     }
 
-    private static Optional<Transition> writeTargets(Rollout rollout, CoordinatorInput around) {
+    private static Optional<Transition> addTargets(Rollout rollout, CoordinatorInput around) {
         RolloutRecord record = rollout.record();
         long now = around.nowMillis();
         List<InstanceChange> missing = new ArrayList<>();
@@ -127,7 +130,12 @@ public final class Coordinator {
             if (!rollout.targets().containsKey(each))
                 missing.add(new InstanceChange(
                         each, new InstanceProgress(InstanceState.OFFERED, "", record.step(), now), 0));
-        if (!missing.isEmpty()) return Moves.mark(missing);
+        return Moves.mark(missing);
+    }
+
+    private static Optional<Transition> start(Rollout rollout, CoordinatorInput around) {
+        RolloutRecord record = rollout.record();
+        long now = around.nowMillis();
         return Optional.of(record.plan().strategy().match(new Strategy.Cases<Transition>() {
             @Override
             public Transition atomic(Strategy.Atomic atomic) {
@@ -211,6 +219,17 @@ public final class Coordinator {
         return failure.map(why -> back(rollout, why, around.nowMillis()));
     }
 
+    /** Asks the instances that have reconnected for a missing confirmation, and rolls back if none comes back in time. */
+    private static Optional<Transition> requireConfirmation(Rollout rollout, CoordinatorInput around) {
+        Set<String> lost = FleetRules.listLostApplications(rollout);
+        if (lost.isEmpty()) return Optional.empty();
+        Optional<Transition> added = addTargets(rollout, around);
+        if (added.isPresent() || around.elapsedMillis() < FleetRules.RECONNECTION_MILLIS) return added;
+        String why = "no instance of " + String.join(", ", lost)
+                + " confirmed the release; those that accepted it crashed, hung or disconnected";
+        return Optional.of(back(rollout, why, around.nowMillis()));
+    }
+
     private static Optional<Transition> replaceCanaries(Rollout rollout, CoordinatorInput around) {
         return rollout.record().phase() == Phase.STAGE
                         && rollout.record().plan().strategy() instanceof Strategy.Progressive plan
@@ -226,6 +245,7 @@ public final class Coordinator {
                 .filter(kind -> kind != Directive.Kind.RESTART)
                 .ifPresent(kind -> open.put(instance, target.progress())));
         if (open.isEmpty()) {
+            if (!FleetRules.listLostApplications(rollout).isEmpty()) return Optional.empty();
             if (restarts.isUnfinished() || restarts.isRestartedInstanceAway()) return restarts.startNext();
             return restarts.restartStage().or(() -> forward(rollout, around));
         }
@@ -247,7 +267,9 @@ public final class Coordinator {
 
     /** Returns the applications whose first vote a checked rollout waits for. The vote timeout starts when there is none. */
     static Set<String> listAwaited(Rollout rollout) {
-        return isCheckedVote(rollout.record()) ? FleetRules.listUnvoted(rollout, InstanceState.OFFERED) : Set.of();
+        return isCheckedVote(rollout.record())
+                ? FleetRules.listUnvoted(FleetTally.of(rollout), Response.State.AWAITED::equals)
+                : Set.of();
     }
 
     private static boolean isCheckedVote(RolloutRecord record) {
@@ -292,7 +314,7 @@ public final class Coordinator {
         long now = around.nowMillis();
         if (strategy instanceof Strategy.Progressive plan) return new StageSequence(rollout, plan, around).enterNext();
         if (!(strategy instanceof Strategy.Checked)) return Moves.advance(rollout, Phase.PRE_COMMIT, now);
-        Set<String> silent = FleetRules.listUnvoted(rollout, InstanceState.LOST);
+        Set<String> silent = FleetRules.listUnvoted(FleetTally.of(rollout), Response.State.SILENT::equals);
         if (silent.isEmpty()) return switchAfterVote(rollout, now);
         String why = "no instance of " + String.join(", ", silent) + " voted in time";
         return around.rules().silenceRefuses() ? back(rollout, why, now) : Moves.switchFiles(rollout, why, now);

@@ -32,11 +32,16 @@ public final class FleetCensus {
      * @param pending the nodes that may have further instances
      */
     public record Poll(Map<String, List<InstanceRef>> responses, Set<String> pending) {
-        /** Returns the poll that a strategy needs. An immediate or checked rollout may be an emergency, so it waits for no node. */
+        /**
+         * Returns the poll that a strategy needs. An immediate or checked rollout may be an emergency, so it waits for no unreachable
+         * node. A checked one does wait for a node that has just restarted, whose instances are reconnecting.
+         */
         public Poll forStrategy(Strategy strategy) {
-            return strategy instanceof Strategy.Immediate || strategy instanceof Strategy.Checked
-                    ? new Poll(responses, Set.of())
-                    : this;
+            if (strategy instanceof Strategy.Immediate) return new Poll(responses, Set.of());
+            if (!(strategy instanceof Strategy.Checked)) return this;
+            Set<String> restarted = new TreeSet<>(pending);
+            restarted.retainAll(responses.keySet());
+            return new Poll(responses, restarted);
         }
 
         /** Returns the abort of a rollout that has waited too long for the pending nodes. */

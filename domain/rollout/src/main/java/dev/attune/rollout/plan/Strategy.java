@@ -1,5 +1,6 @@
 package dev.attune.rollout.plan;
 
+import java.util.Collection;
 import java.util.List;
 
 /** How a release reaches the instances. */
@@ -133,15 +134,23 @@ public sealed interface Strategy {
      * @param direct whether an ordinary write started the rollout. Other writes then wait for it, and it is not retained if it succeeds
      * @param published whether the instances have voted and the files were switched before the rollout was stored. It then only
      *     collects the reports, restarts instances, and rolls back if one of them fails
+     * @param voted the applications that accepted a published write, each of which must confirm it
      */
-    record Checked(long voteMillis, long applyMillis, long undoMillis, boolean direct, boolean published)
+    record Checked(
+            long voteMillis, long applyMillis, long undoMillis, boolean direct, boolean published, List<String> voted)
             implements Strategy {
         /** Creates a strategy that starts with a vote. */
         public Checked(long voteMillis, long applyMillis, long undoMillis, boolean direct) {
-            this(voteMillis, applyMillis, undoMillis, direct, false);
+            this(voteMillis, applyMillis, undoMillis, direct, false, List.of());
+        }
+
+        /** Returns this strategy for a write that was published after these applications accepted it. */
+        public Checked afterVote(Collection<String> applications) {
+            return new Checked(voteMillis, applyMillis, undoMillis, direct, true, List.copyOf(applications));
         }
 
         public Checked {
+            voted = List.copyOf(voted);
             Deadlines.requireMillis("voteMillis", 1, voteMillis);
             Deadlines.requireMillis("applyMillis", 1, applyMillis);
             Deadlines.requireMillis("undoMillis", 1, undoMillis);

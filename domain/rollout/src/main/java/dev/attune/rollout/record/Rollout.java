@@ -56,6 +56,7 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
     /** Returns whether the coordinator needs to know the instances that are not targets yet. */
     public boolean needsNewcomers() {
         return isFleetChanging()
+                || (record.phase() == Phase.DO_COMMIT && record.plan().isPublished())
                 || targets.values().stream().anyMatch(each -> each.progress().state() == InstanceState.RESTARTING);
     }
 

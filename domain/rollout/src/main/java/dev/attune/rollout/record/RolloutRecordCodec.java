@@ -41,6 +41,7 @@ public final class RolloutRecordCodec {
     private static final int PROGRESSIVE_OR_BACK = 4;
     private static final int CHECKED = 5;
     private static final int CHECKED_AND_PUBLISHED = 6;
+    private static final int PUBLISHED_WITH_VOTERS = 7;
 
     private RolloutRecordCodec() {}
 
@@ -191,9 +192,15 @@ public final class RolloutRecordCodec {
                                 : Strategy.Progressive.Undecided.UNDO,
                         in.varint());
             case IMMEDIATE -> new Strategy.Immediate(in.varint(), in.varint());
-            case CHECKED, CHECKED_AND_PUBLISHED ->
-                new Strategy.Checked(in.varint(), in.varint(), in.varint(), in.bool(), kind == CHECKED_AND_PUBLISHED);
-            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..6)");
+            case CHECKED, CHECKED_AND_PUBLISHED, PUBLISHED_WITH_VOTERS ->
+                new Strategy.Checked(
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.bool(),
+                        kind != CHECKED,
+                        kind == PUBLISHED_WITH_VOTERS ? list(in, 2, Integer.MAX_VALUE, Decoder::text) : List.of());
+            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..7)");
         };
     }
 
@@ -256,10 +263,14 @@ public final class RolloutRecordCodec {
 
         @Override
         public Encoder checked(Strategy.Checked checked) {
-            out.byteValue(checked.published() ? CHECKED_AND_PUBLISHED : CHECKED)
+            int kind = checked.published() ? CHECKED_AND_PUBLISHED : CHECKED;
+            out.byteValue(checked.voted().isEmpty() ? kind : PUBLISHED_WITH_VOTERS)
                     .varint(checked.voteMillis())
                     .varint(checked.applyMillis());
-            return out.varint(checked.undoMillis()).bool(checked.direct());
+            out.varint(checked.undoMillis()).bool(checked.direct());
+            if (!checked.voted().isEmpty()) out.varint(checked.voted().size());
+            checked.voted().forEach(out::text);
+            return out;
         }
     }
 }

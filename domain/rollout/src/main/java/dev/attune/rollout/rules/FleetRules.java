@@ -1,5 +1,7 @@
 package dev.attune.rollout.rules;
 
+import dev.attune.model.rollout.Directive;
+import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
@@ -11,12 +13,14 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetPlacement;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Decides what the behavior of an instance means for a rollout. A timer only limits waiting, and never stands for a response. An instance
@@ -36,6 +40,12 @@ import java.util.function.BiPredicate;
  * has replaced it. An instance that was  * broken before the release arrives here as an abstention, and one that only observes is never a target.
  */
 public final class FleetRules {
+    /** How long a decision waits for instances that may be reconnecting. The SDK pauses for up to five seconds between its attempts. */
+    public static final long RECONNECTION_MILLIS = 8_000;
+
+    /** The cause with which a node abstains for a process that started with a release, or that the release does not affect. */
+    public static final String NOT_SWITCHED = "it did not switch to this release while it ran";
+
     private static final String STOPPED = "it shut down; the rollout goes on without it";
 
     private FleetRules() {}
@@ -90,23 +100,51 @@ public final class FleetRules {
         });
     }
 
-    /** Returns the applications without a vote, of which a target in this state could have given one. An abstention is no vote. */
-    public static SortedSet<String> listUnvoted(Rollout rollout, InstanceState state) {
-        SortedSet<String> applications = listApplications(rollout, (instance, progress) -> progress.state() == state);
-        applications.removeAll(
-                listApplications(rollout, (instance, progress) -> progress.state() == InstanceState.ACCEPTED));
+    /** Returns the applications without a vote, of which an instance in these states could have given one. An abstention is no vote. */
+    public static Set<String> listUnvoted(FleetTally votes, Predicate<Response.State> states) {
+        SortedSet<String> applications = votes.listApplications(states);
+        applications.removeAll(votes.agreed().keySet());
         return applications;
     }
 
-    private static SortedSet<String> listApplications(
-            Rollout rollout, BiPredicate<InstanceRef, InstanceProgress> wanted) {
-        SortedSet<String> applications = new TreeSet<>();
-        rollout.targets().forEach((instance, target) -> {
-            InstanceProgress progress = target.progress();
-            if (!progress.dropped() && !progress.abstains() && wanted.test(instance, progress))
-                applications.add(instance.application());
-        });
+    /** Returns those of the applications that voted of which no instance has applied the release. Success needs each one's confirmation. */
+    public static SortedSet<String> listUnconfirmed(FleetTally reports, Collection<String> voted) {
+        SortedSet<String> applications = new TreeSet<>(voted);
+        applications.removeAll(reports.agreed().keySet());
         return applications;
+    }
+
+    /**
+     * Returns the unconfirmed applications of a checked rollout from which no target's report is expected any more. One whose instance
+     * got the release and abstains is not among them, because the result names it. A process that started with the release proves nothing:
+     * it may be the successor of one that died of it, and be about to die too.
+     */
+    public static SortedSet<String> listLostApplications(Rollout rollout) {
+        RolloutRecord record = rollout.record();
+        if (record.phase() != Phase.DO_COMMIT || !(record.plan().strategy() instanceof Strategy.Checked checked))
+            return new TreeSet<>();
+        List<String> voted = new ArrayList<>(checked.voted());
+        // Where the rollout has held the vote, a target that was lost in this step had voted.
+        if (!checked.published())
+            rollout.targets().forEach((instance, target) -> {
+                InstanceProgress progress = target.progress();
+                if (progress.state() == InstanceState.LOST && !progress.dropped() && progress.step() == record.step())
+                    voted.add(instance.application());
+            });
+        FleetTally reports = FleetTally.of(rollout);
+        SortedSet<String> lost = listUnconfirmed(reports, voted);
+        for (Response each : reports.others())
+            if (each.state() != Response.State.SILENT && !each.reason().equals(NOT_SWITCHED))
+                lost.remove(each.application());
+        return lost;
+    }
+
+    /** Returns whether a directive of this rollout is only for processes that switched to the release; see {@link #NOT_SWITCHED}. */
+    public static boolean needsSwitch(RolloutPlan plan, InstanceProgress progress, Directive directive) {
+        return directive.kind() == Directive.Kind.COMMIT
+                && plan.isPublished()
+                && !plan.restarts().isRequested()
+                && progress.state() == InstanceState.OFFERED;
     }
 
     /** Returns whether the present phase needs a target to be connected, so that a long absence counts as silence. */

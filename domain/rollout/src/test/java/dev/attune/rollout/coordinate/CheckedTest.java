@@ -7,6 +7,7 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class CheckedTest {
@@ -73,7 +74,7 @@ final class CheckedTest {
     }
 
     private static Scene createPublished() {
-        return new Scene(Samples.plan(new Strategy.Checked(VOTE_MILLIS, 30_000, 30_000, true, true)), 3);
+        return new Scene(Samples.plan(new Strategy.Checked(VOTE_MILLIS, 30_000, 30_000, true).afterVote(List.of())), 3);
     }
 
     @Test

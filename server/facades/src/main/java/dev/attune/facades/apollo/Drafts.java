@@ -15,12 +15,14 @@ import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.DraftVersion;
+import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.CheckResult;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.publish.PublishService;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +39,8 @@ import java.util.function.UnaryOperator;
  * call them on a worker thread.
  */
 final class Drafts {
+    // Apollo's client gives up after this time. It knows no open outcome, so a published release counts as a success.
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
     private static final int ATTEMPTS_MAX = 64;
     private static final int ID_PART_LENGTH = 6;
     private static final int RELEASE_POLLS = 40;
@@ -248,7 +252,9 @@ final class Drafts {
         String message = why.isEmpty() ? message(file) : why;
         Draft read = of(caller, file);
         Optional<Change> found = update(caller, file, read, 1, draft -> prepareRelease(caller, file, draft, message));
-        if (found.isPresent()) submitAndRelease(caller, file.environment(), found.get(), emergency, 1);
+        if (found.isPresent())
+            CallerDeadline.ofHttp(CLIENT_TIMEOUT)
+                    .run(() -> submitAndRelease(caller, file.environment(), found.get(), emergency, 1));
     }
 
     /** Returns the change to release, with this message. A new message never restarts a review. */
@@ -303,7 +309,7 @@ final class Drafts {
         try {
             if (!submits) {
                 Delivered<Change> released = changes.release(caller, environment, change.id());
-                released.status().awaitEnd();
+                released.status().await(CLIENT_TIMEOUT.toMillis());
                 return released.result();
             }
             changes.submit(caller, environment, change.id());

@@ -14,6 +14,7 @@ import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.facade.Services;
 import io.vertx.core.http.HttpConnection;
 import java.util.LinkedHashMap;
@@ -163,16 +164,18 @@ final class Calls {
                 NacosMessage.text(more, "betaIps"),
                 new ReleaseMessage(NacosMessage.text(more, "desc"), "", NacosMessage.text(more, "src_user")),
                 ConfigMetadata.parse(name -> NacosMessage.text(more, name)));
+        CallerDeadline deadline = CallerDeadline.ofSharedConnection(Configs.CLIENT_TIMEOUT);
         return onWorker(() -> {
-            configs.publish(caller, request.key(), wanted);
+            deadline.run(() -> configs.publish(caller, request.key(), wanted));
             return ok(request);
         });
     }
 
     private CompletableFuture<ObjectNode> remove(Principal caller, NacosMessage request) {
         UnsupportedFields.requireNone(request::text, true);
+        CallerDeadline deadline = CallerDeadline.ofSharedConnection(Configs.CLIENT_TIMEOUT);
         return onWorker(() -> {
-            configs.remove(caller, request.key());
+            deadline.run(() -> configs.remove(caller, request.key()));
             return ok(request);
         });
     }

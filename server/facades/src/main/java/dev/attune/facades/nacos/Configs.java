@@ -23,6 +23,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.publish.CanaryService;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.WriteOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ import java.util.function.Supplier;
 
 /** Reads and changes configurations by Nacos' names, for HTTP and gRPC. Thread-safe; blocks unless a method says otherwise. */
 final class Configs {
+    /** Nacos clients give up on a write after this time. They know no open outcome, so one that is published by then counts as a success. */
+    static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(3);
+
     /** The canary rule that holds a beta release. */
     static final String BETA = "nacos-beta";
 
@@ -164,7 +168,7 @@ final class Configs {
             try {
                 WriteOptions edit = createEdit(caller, file, wanted);
                 if (wanted.betaAddresses().isEmpty())
-                    publisher.publish(caller, file, text, edit).awaitEnd();
+                    publisher.publish(caller, file, text, edit).delivery().await(CLIENT_TIMEOUT.toMillis());
                 else canaries.put(caller, file, beta(wanted.betaAddresses()), text, edit);
             } catch (InvalidDocumentException e) {
                 throw addCommand(file, e);
@@ -212,8 +216,10 @@ final class Configs {
     /** Deletes a configuration. Succeeds if it does not exist. */
     void remove(Principal caller, ConfigKey key) {
         Coordinate file = locate(caller, key, ReadLevel.LINEARIZABLE);
-        found(() ->
-                publisher.delete(caller, file, false, WriteOptions.because("")).awaitEnd());
+        found(() -> publisher
+                .delete(caller, file, false, WriteOptions.because(""))
+                .delivery()
+                .await(CLIENT_TIMEOUT.toMillis()));
     }
 
     /** Ends the beta release. Succeeds if there is none. */

@@ -11,6 +11,7 @@ import dev.attune.http.Route;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.services.concurrent.CallerDeadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -147,12 +148,13 @@ final class NacosConfigRoutes {
                 given.headerOrParameter("betaIps"),
                 new ReleaseMessage(given.get("desc"), "", given.get("src_user", "srcUser")),
                 ConfigMetadata.parse(given::get));
-        configs.publish(call.caller(), given.key(), wanted);
+        CallerDeadline.ofHttp(Configs.CLIENT_TIMEOUT).run(() -> configs.publish(call.caller(), given.key(), wanted));
         return call.api().respond(true);
     }
 
     private Reply remove(HttpCall call) {
-        configs.remove(call.caller(), call.parameters().key());
+        CallerDeadline.ofHttp(Configs.CLIENT_TIMEOUT)
+                .run(() -> configs.remove(call.caller(), call.parameters().key()));
         return call.api().respond(true);
     }
 

@@ -4,19 +4,18 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.Bytes;
+import dev.attune.rollout.write.VoterRoster;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.services.instances.InstanceAnnouncer;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePeers;
 import dev.attune.services.instances.Instances;
-import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.votes.LocalVoters;
 import dev.attune.services.votes.VotePeers;
 import dev.attune.transport.PeerTransport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -45,13 +44,19 @@ final class InstanceWiring implements InstancePeers, VotePeers {
                 core.keyspace(),
                 core.threads().workers(),
                 core.host().memory());
+        voters = new LocalVoters(core.host().memory().rollouts());
         announcer = new InstanceAnnouncer(
-                local, core.keyspace(), core.leases(), core.replica().isReplica(), () -> System.nanoTime() / 1_000_000);
+                local,
+                voters::findPresence,
+                core.keyspace(),
+                core.leases(),
+                core.replica().isReplica(),
+                () -> System.nanoTime() / 1_000_000);
         core.setInstanceCounter(local::connected);
         transport.serve(
                 SERVICE,
                 (from, message) -> directory.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));
-        voters = new LocalVoters(core.host().memory().rollouts());
+
         transport.serve(VOTE_SERVICE, (from, message) -> voters.respond(Bytes.wrap(message))
                 .thenApply(Bytes::unsafeArray));
         core.threads().timer().scheduleWithFixedDelay(voters::expire, 5, 5, TimeUnit.SECONDS);
@@ -67,8 +72,8 @@ final class InstanceWiring implements InstancePeers, VotePeers {
     }
 
     @Override
-    public CompletableFuture<Map<String, Set<String>>> listServing(InstanceScope scope) {
-        return directory.listOtherNodes(scope, ReadLevel.STALE);
+    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
+        return directory.readRoster(scope);
     }
 
     @Override

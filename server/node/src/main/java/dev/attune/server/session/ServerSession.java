@@ -1,6 +1,7 @@
 package dev.attune.server.session;
 
 import dev.attune.access.Principal;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
@@ -24,6 +25,7 @@ import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.WriteOptions;
@@ -60,6 +62,7 @@ final class ServerSession implements ClientFrame.Handler {
     private static final long WAITING_BYTES_MAX = 4L * SessionProtocol.SERVER_MESSAGE_BYTES_MAX;
 
     private static final long OVERLOADED_RETRY_MILLIS = 50;
+    private static final long OPEN_RETRY_MILLIS = 120_000;
 
     private static final int PENDING_CALL_BYTES = 768;
     private static final int FRAME_OBJECTS_MAX = 150_000;
@@ -85,6 +88,7 @@ final class ServerSession implements ClientFrame.Handler {
     private final AtomicInteger leaseCalls = new AtomicInteger();
     private final ConcurrentHashMap<Long, Feed> feeds = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Long, SessionInstance> present = new ConcurrentHashMap<>();
+    private final Set<RequestMemory> requests = ConcurrentHashMap.newKeySet();
     // The size of the frame that is being handled.
     private long frameBytes;
     private boolean used;
@@ -115,10 +119,9 @@ final class ServerSession implements ClientFrame.Handler {
 
     /** @param onClose runs when the connection has closed */
     void start(ServerFrame.Hello hello, Runnable onClose) {
-        MemoryPool requests = services.memory().requests();
+        MemoryPool share = services.memory().requests();
         InboundMeter meter = new InboundMeter(
-                requests,
-                () -> socket.close(STATUS_TRY_LATER, requests.refusal().getMessage()));
+                share, () -> socket.close(STATUS_TRY_LATER, share.refusal().getMessage()));
         Channel channel = ((WebSocketInternal) socket).channelHandlerContext().channel();
         channel.pipeline().addFirst(meter);
         channel.closeFuture().addListener(gone -> onClose.run());
@@ -149,6 +152,7 @@ final class ServerSession implements ClientFrame.Handler {
         if (closed) return;
         closed = true;
         outbox.close();
+        requests.forEach(RequestMemory::abandon);
         feeds.values().forEach(Feed::close);
         feeds.clear();
         present.keySet().forEach(this::removeInstance);
@@ -260,9 +264,8 @@ final class ServerSession implements ClientFrame.Handler {
     private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame) {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
-        Supplier<PublishResult> publish = () -> publisher
-                .publish(principal, frame.file(), frame.text(), options)
-                .awaitEnd();
+        Supplier<PublishResult> publish =
+                () -> awaitOutcome(frame.id(), publisher.publish(principal, frame.file(), frame.text(), options));
         if (frameBytes > MemoryPool.SMALL_BYTES) return onWorker(publish);
         return planner.submit(
                         () -> runAsRequest(() -> publisher.tryPublish(principal, frame.file(), frame.text(), options)))
@@ -273,15 +276,31 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void rollBack(ClientFrame.RollBack frame) {
-        startFileCall(frame.id(), () -> onWorker(() -> services.files()
-                        .publisher()
-                        .rollback(
-                                principal,
-                                frame.file(),
-                                frame.release(),
-                                new WriteOptions(frame.message(), frame.base()))
-                        .awaitEnd())
+        startFileCall(frame.id(), () -> onWorker(() -> awaitOutcome(
+                        frame.id(),
+                        services.files()
+                                .publisher()
+                                .rollback(
+                                        principal,
+                                        frame.file(),
+                                        frame.release(),
+                                        new WriteOptions(frame.message(), frame.base()))))
                 .thenApply(done -> released(frame.id(), done)));
+    }
+
+    /**
+     * Reports an open outcome, and waits for the final one. The client keeps the call until its own deadline, and does not retry it before the
+     * final response. If the deadline comes first, the call fails with this report.
+     */
+    private PublishResult awaitOutcome(long id, PublishResult written) {
+        DeliveryStatus.Open open = written.delivery().open();
+        if (open == null
+                || !services.files().level().get().enables(CompatibilityLevel.Behavior.SDK_WRITES_AWAIT_OUTCOME))
+            return written;
+        AttuneException report = DeliveryStatus.toUnknownOutcome(open.rollout(), "its rollout has not ended yet");
+        outbox.add(ServerFrameCodec.encode(
+                new ServerFrame.Failure(id, report.code(), String.valueOf(report.getMessage()), OPEN_RETRY_MILLIS)));
+        return written.awaitEnd();
     }
 
     @Override
@@ -525,6 +544,13 @@ final class ServerSession implements ClientFrame.Handler {
     }
 
     private <T> T runAsRequest(Supplier<T> call) {
-        return new RequestMemory(services.memory(), () -> false).run(call);
+        RequestMemory request = new RequestMemory(services.memory(), () -> false);
+        requests.add(request);
+        if (closed) request.abandon();
+        try {
+            return request.run(call);
+        } finally {
+            requests.remove(request);
+        }
     }
 }

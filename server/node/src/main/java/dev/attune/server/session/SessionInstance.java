@@ -5,13 +5,12 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.services.instances.InstanceRegistry;
-import dev.attune.services.rollouts.PriorRejections;
+import dev.attune.services.rollouts.VoterConnection;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.services.subscribe.SubscriptionSink;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** An instance that has subscribed on a session. It counts as connected at once, and gets its configuration when it is admitted. Thread-safe. */
 final class SessionInstance {
@@ -19,10 +18,10 @@ final class SessionInstance {
     // A client that is an observer by its token does not know that, and reports like any other.
     private final boolean observes;
     private final InstanceRegistry.Entry entry;
-    private final PriorRejections prior;
+    private final VoterConnection voter;
     // Counts the subscription while it waits for its start.
     private final Reservation waiting;
-    private volatile Voters.@Nullable Seat seat;
+
     private boolean closed;
     private volatile boolean hasFiles;
     private boolean failedToStart;
@@ -32,7 +31,7 @@ final class SessionInstance {
         this.waiting = waiting;
         this.spec = spec;
         this.entry = entry;
-        this.prior = new PriorRejections(entry);
+        this.voter = new VoterConnection(entry);
     }
 
     InstanceSpec spec() {
@@ -45,51 +44,47 @@ final class SessionInstance {
             Voters voters,
             boolean knowsRestarts) {
         if (closed) return;
-        SubscriptionService.Subscription started = subscribe.apply(message -> {
-            prior.beforeSending(message);
-            boolean taken = feed.offer(message);
-            if (taken && message instanceof SharedUpdate sent) {
-                entry.offered(sent.update());
-                if (!sent.update().files().isEmpty()) hasFiles = true;
-            }
-            return taken;
+        SubscriptionSink sink = message -> {
+            if (message instanceof SharedUpdate sent && !sent.update().files().isEmpty()) hasFiles = true;
+            return feed.offer(message);
+        };
+        SubscriptionService.Subscription started = voter.start(subscribe, sink, subscription -> {
+            // The subscription may have ended during its start.
+            Voters registry = closed ? Voters.NONE : voters;
+            return knowsRestarts
+                    ? registry.joinedWithRestarts(spec, subscription)
+                    : registry.joined(spec, subscription);
         });
         waiting.close();
-        // The subscription may have ended during its start.
-        if (!closed) seat = knowsRestarts ? voters.joinedWithRestarts(spec, started) : voters.joined(spec, started);
         feed.attach(new Feed.Source(started::resume, started::close));
     }
 
     void report(ClientFrame.Report frame) {
-        if (!observes) entry.report(frame.files(), frame.readKeys());
+        if (!observes) voter.report(frame.files(), frame.readKeys());
     }
 
     /** Returns false if the node has no room for the response. */
     boolean offer(Answer answer) {
-        Voters.Seat taken = seat;
-        return taken == null || taken.offer(prior.excuse(answer));
+        return voter.offer(answer);
     }
 
     /** Passes a failed start on to the rollouts. Returns whether to store it: once, and only for an application that has files. */
     synchronized boolean startFailed(String cause) {
         if (failedToStart || observes) return false;
         failedToStart = true;
-        Voters.Seat taken = seat;
-        if (taken != null) taken.startFailed(cause);
+        voter.findSeat().ifPresent(seat -> seat.startFailed(cause));
         return hasFiles;
     }
 
     /** Notes that the client has closed the subscription on purpose. */
     void depart() {
-        Voters.Seat taken = seat;
-        if (taken != null) taken.departed();
+        voter.findSeat().ifPresent(Voters.Seat::departed);
     }
 
     synchronized void leave() {
         closed = true;
         waiting.close();
         entry.left();
-        Voters.Seat taken = seat;
-        if (taken != null) taken.left();
+        voter.findSeat().ifPresent(Voters.Seat::left);
     }
 }

@@ -6,9 +6,8 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.model.rollout.Directive;
 import dev.attune.services.subscribe.EffectiveFiles;
-import dev.attune.services.subscribe.ProposedWrite;
+import dev.attune.services.subscribe.OwedDirective;
 import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionService;
@@ -102,7 +101,7 @@ final class ScriptedSubscriptions implements SubscriptionService {
 
     private final class Running implements Subscription {
         @Override
-        public void propose(Directive directive, ProposedWrite proposal, Runnable unaffected) {
+        public void published(long number, long revision) {
             throw new UnsupportedOperationException("no vote is scripted");
         }
 
@@ -128,7 +127,7 @@ final class ScriptedSubscriptions implements SubscriptionService {
         }
 
         @Override
-        public void direct(Directive directive) {}
+        public void direct(OwedDirective directive) {}
 
         @Override
         public void close() {

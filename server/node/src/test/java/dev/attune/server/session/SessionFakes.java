@@ -4,9 +4,8 @@ import dev.attune.access.Principal;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.model.rollout.Directive;
 import dev.attune.services.subscribe.EffectiveFiles;
-import dev.attune.services.subscribe.ProposedWrite;
+import dev.attune.services.subscribe.OwedDirective;
 import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.services.subscribe.SubscriptionSink;
@@ -38,7 +37,7 @@ final class SessionFakes {
 
     private static final class Nothing implements SubscriptionService.Subscription {
         @Override
-        public void propose(Directive directive, ProposedWrite proposal, Runnable unaffected) {}
+        public void published(long number, long revision) {}
 
         @Override
         public void withdraw(long number) {}
@@ -47,7 +46,7 @@ final class SessionFakes {
         public void resume() {}
 
         @Override
-        public void direct(Directive directive) {}
+        public void direct(OwedDirective directive) {}
 
         @Override
         public void close() {}

@@ -140,7 +140,7 @@ public final class ImportSchemaChecker {
         Map<String, Long> releases = new HashMap<>();
         for (GrayRule rule : pointer.gray()) releases.put(", with canary rule " + rule.name(), rule.release());
         RolloutLock hold = pointer.hold();
-        if (hold != null) releases.put(", with rollout " + hold.rollout(), hold.release());
+        if (hold != null && !hold.isOfWrite()) releases.put(", with rollout " + hold.rollout(), hold.release());
         return releases;
     }
 

@@ -1,42 +1,52 @@
 package dev.attune.services.delivery;
 
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.RolloutLock;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.rollout.coordinate.Transition;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.write.WriteTimeouts;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.rollouts.WriteRollouts;
+import dev.attune.store.WatchEvents;
+import dev.attune.store.WatchSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The records of published writes whose instances have not all reported. A record is stored with its releases, under {@code
- * write/ENV/ID}, and says how to undo them. Whoever deletes it decides the outcome: normally the writer's node within moments, and
- * otherwise the leader. Thread-safe; blocks.
+ * The published writes whose instances have not all reported. Such a write locks the pointers of its files, and has a record under {@code
+ * write/ENV/NUMBER} that says how to undo it. Only the writer's node confirms it or rolls it back. Anybody can hand it over to a rollout.
+ * Thread-safe; blocks.
  */
 final class OpenWrites {
-    /** After this time, the leader takes a write over. */
-    static final long ABANDONED_MILLIS = 12_000;
-
+    // After this time, the writer's node has probably failed.
+    private static final long ABANDONED_MILLIS = WriteTimeouts.RESPONSE_MILLIS + 2_000;
+    private static final long WATCH_MILLIS = 5_000;
     private static final String ROOT = "write/";
 
     private final KeyspaceClient store;
@@ -51,18 +61,91 @@ final class OpenWrites {
         this.rollouts = rollouts;
     }
 
-    static Bytes createKey(String environment) {
-        return SystemKeys.of(ROOT + environment + "/" + UUID.randomUUID());
+    static Bytes toKey(String environment, long number) {
+        return SystemKeys.of(ROOT + environment + "/" + number);
     }
 
-    /** The record has the format of the rollout that it can become, apart from the number. */
-    static Operation put(Bytes key, RolloutPlan plan, long nowMillis) {
-        return Operation.Put.of(
-                key, RolloutRecordCodec.encode(RolloutRecord.created(1, plan, Phase.PENDING, nowMillis)));
+    /**
+     * The two transactions of a write that goes well.
+     *
+     * @param opening publishes the releases, locks their files and stores the record
+     * @param closing unlocks the files and deletes the record
+     */
+    record Steps(List<Operation> opening, List<Operation> closing) {}
+
+    /** Adds the locks and the record to the operations of a write. The record has the format of the rollout that it can become. */
+    static Steps planSteps(long number, RolloutPlan plan, List<Operation> planned, long nowMillis) {
+        Map<Bytes, FileMove> moves = new HashMap<>();
+        for (FileMove each : plan.files()) moves.put(FileKeys.pointer(each.file()), each);
+        Steps steps = new Steps(new ArrayList<>(), new ArrayList<>());
+        for (Operation each : planned) {
+            if (each instanceof Operation.Put put && moves.containsKey(put.key())) {
+                FileMove move = moves.get(put.key());
+                Pointer locked =
+                        Pointer.decode(put.value(), 0).withHold(RolloutLock.of(number, move.after(), move.before()));
+                steps.opening.add(Operation.Put.of(put.key(), locked.encode()));
+                steps.closing.add(put);
+            } else {
+                steps.opening.add(each);
+            }
+        }
+        Bytes key = toKey(plan.environment(), number);
+        steps.opening.add(Operation.Put.of(
+                key, RolloutRecordCodec.encode(RolloutRecord.created(number, plan, Phase.PENDING, nowMillis))));
+        steps.closing.add(Operation.Delete.of(key));
+        return steps;
     }
 
-    /** Returns the key of an open write to one of these files, which belong to one environment. */
-    static Optional<Bytes> find(StoreView view, List<Coordinate> files) {
+    /** Makes the success of a write final. Returns false if its record was gone. While that exists, nobody else moves its pointers. */
+    boolean confirm(Bytes key, Steps steps, long openedRevision) {
+        return store.runWithoutListLimit(new Operation.Txn(
+                        List.of(Compare.modRevisionIs(key, openedRevision)), steps.closing, List.of()))
+                .succeeded();
+    }
+
+    /** Passes a write on to a rollout, unless it has ended. */
+    void handOver(Bytes key) {
+        replace(key, rollouts::planTakeover);
+    }
+
+    /** Undoes a write, unless it was handed over, and records it as a rollout that was rolled back. */
+    void rollBack(Bytes key, String reason) {
+        replace(key, (view, plan) -> rollouts.planRollback(view, plan, reason));
+    }
+
+    private void replace(Bytes key, BiFunction<StoreView, RolloutPlan, Transition.Part> planner) {
+        transactions.run(view -> {
+            KeyValue stored = view.get(key).orElse(null);
+            if (stored == null) return false;
+            Transition.Part part = planner.apply(view, decode(stored));
+            List<Compare> conditions = new ArrayList<>(part.compares());
+            conditions.add(Compare.modRevisionIs(key, stored.modRevision()));
+            List<Operation> writes = new ArrayList<>(part.writes());
+            writes.add(Operation.Delete.of(key));
+            // A reached list limit must not prevent a write from being resolved.
+            if (!store.runWithoutListLimit(new Operation.Txn(conditions, writes, List.of()))
+                    .succeeded()) throw view.outdated();
+            return true;
+        });
+    }
+
+    /** Returns the pointer that followed the lock of a write whose record is gone. It shows what became of the write, whoever resolved it. */
+    Pointer readNextPointer(Coordinate file, long openedRevision) {
+        CompletableFuture<Optional<Pointer>> next = new CompletableFuture<>();
+        WatchSpec moves = WatchSpec.of(KeyRange.key(FileKeys.pointer(file)), openedRevision + 1);
+        Keyspace.Watch watch = store.watch(moves, message -> {
+            if (message instanceof WatchEvents found && !next.isDone())
+                next.complete(Optional.of(Pointer.decode(found.events().get(0).keyValue())));
+            return true;
+        });
+        try (watch) {
+            return Futures.await(next.completeOnTimeout(Optional.empty(), WATCH_MILLIS, TimeUnit.MILLISECONDS))
+                    .orElseThrow(() -> new AttuneException(ErrorCode.UNAVAILABLE, "this node is behind"));
+        }
+    }
+
+    /** Returns the record of an open write to one of these files by a node without {@code WRITE_LOCKS}. */
+    static Optional<Bytes> findWithoutLock(StoreView view, List<Coordinate> files) {
         Set<Coordinate> wanted = Set.copyOf(files);
         return view.range(KeyRange.prefix(SystemKeys.of(ROOT + files.get(0).environment() + "/"))).stream()
                 .filter(each -> decode(each).files().stream().anyMatch(move -> wanted.contains(move.file())))
@@ -70,52 +153,12 @@ final class OpenWrites {
                 .findFirst();
     }
 
-    /** Makes the success of a write final. Returns false if its record was gone. */
-    boolean confirm(Bytes key) {
-        Compare exists =
-                new Compare(KeyRange.key(key), Compare.Target.MOD_REVISION, Compare.Relation.GREATER, 0, Bytes.EMPTY);
-        return store.run(new Operation.Txn(List.of(exists), List.of(Operation.Delete.of(key)), List.of()))
-                .succeeded();
-    }
-
-    /** Passes a write on to a rollout. */
-    Result handOver(Bytes key) {
-        return replace(key, rollouts::planTakeover);
-    }
-
-    /** Undoes a write, and records it as a rollout that was rolled back. */
-    Result rollBack(Bytes key, String reason) {
-        return replace(key, (view, plan) -> rollouts.planRollback(view, plan, reason));
-    }
-
     /**
-     * The outcome of resolving a record.
+     * Hands over the writes whose nodes have not finished them. The leader calls this every second.
      *
-     * @param found false if somebody else had deleted it
-     * @param rollout null unless it became a rollout. It does not if later writes have replaced all its releases
+     * @param upgraded whether all nodes lock their writes. The others assume that nobody takes a write from them for 12 seconds
      */
-    record Result(boolean found, @Nullable RolloutId rollout) {}
-
-    private Result replace(Bytes key, BiFunction<StoreView, RolloutPlan, Optional<WriteRollouts.Start>> planner) {
-        return transactions.run(view -> {
-            KeyValue stored = view.get(key).orElse(null);
-            if (stored == null) return new Result(false, null);
-            Optional<WriteRollouts.Start> start = planner.apply(view, decode(stored));
-            List<Compare> conditions = new ArrayList<>(List.of(Compare.modRevisionIs(key, stored.modRevision())));
-            List<Operation> writes = new ArrayList<>(List.of(Operation.Delete.of(key)));
-            start.ifPresent(each -> {
-                conditions.addAll(each.part().compares());
-                writes.addAll(each.part().writes());
-            });
-            // A reached list limit must not prevent a write from being resolved.
-            if (!store.runWithoutListLimit(new Operation.Txn(conditions, writes, List.of()))
-                    .succeeded()) throw view.outdated();
-            return new Result(true, start.map(WriteRollouts.Start::id).orElse(null));
-        });
-    }
-
-    /** Hands over the writes whose nodes have not finished them. The leader calls this every second. */
-    void adoptAbandoned() {
+    void adoptAbandoned(boolean upgraded) {
         long now = System.nanoTime();
         Map<Bytes, Long> present = new HashMap<>();
         Operation.Range keys =
@@ -124,7 +167,7 @@ final class OpenWrites {
             present.put(each.key(), seenNanos.getOrDefault(each.key(), now));
         seenNanos = present;
         present.forEach((key, since) -> {
-            if (now - since > TimeUnit.MILLISECONDS.toNanos(ABANDONED_MILLIS)) handOver(key);
+            if (now - since > TimeUnit.MILLISECONDS.toNanos(upgraded ? ABANDONED_MILLIS : 12_000)) handOver(key);
         });
     }
 

@@ -8,6 +8,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
+import dev.attune.rollout.write.VoterRoster;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
@@ -53,13 +54,27 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
                 .toList();
     }
 
-    /** Returns the applications that have instances on a node. */
-    Set<String> listApplications(String node) {
-        return summaries.stream()
-                .filter(each -> InstanceSummary.parseNode(each.key()).equals(node)
-                        && InstanceSummary.decode(each.value()).instances() > 0)
-                .map(each -> InstanceScope.parse(each.key()).application())
-                .collect(Collectors.toSet());
+    /**
+     * Returns the nodes to ask for votes, and the applications to expect. A read replica may be far away, so it is asked only if it has
+     * announced a voter.
+     *
+     * @param others as {@link InstancePeers#listOthers} returns them
+     */
+    VoterRoster toRoster(String self, Map<String, Boolean> others) {
+        Map<String, Set<String>> nodes = new HashMap<>();
+        others.forEach((node, replica) -> {
+            if (!replica && holdsLease(node)) nodes.put(node, new HashSet<>());
+        });
+        Set<String> applications = new HashSet<>();
+        for (KeyValue each : summaries) {
+            if (Boolean.FALSE.equals(InstanceSummary.decode(each.value()).voting())) continue;
+            String node = InstanceSummary.parseNode(each.key());
+            String application = InstanceScope.parse(each.key()).application();
+            boolean serves = others.containsKey(node) && holdsLease(node);
+            if (serves) nodes.computeIfAbsent(node, replica -> new HashSet<>()).add(application);
+            if (serves || node.equals(self) || each.leaseId() != 0) applications.add(application);
+        }
+        return new VoterRoster(nodes, applications);
     }
 
     boolean holdsLease(String node) {
@@ -92,6 +107,7 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
             String node = InstanceSummary.parseNode(each.key());
             InstanceSummary summary = InstanceSummary.decode(each.value());
             InstanceSummary current = responses.get(node);
+            if (current == null && summary.instances() == 0) continue;
             missing.merge(node, summary.instances(), Integer::sum);
             if (current != null) {
                 if (current.run() != summary.run()) pending.add(node);

@@ -7,6 +7,7 @@ import dev.attune.config.instance.InstanceSummary;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.rules.FleetRules;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -17,6 +18,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ public final class InstanceAnnouncer {
     /** @param replica whether to hold the lease even without instances, because instances can connect while the node is cut off */
     public InstanceAnnouncer(
             Instances instances,
+            Function<InstanceScope, VoterPresence> voters,
             Keyspace keyspace,
             LeaseTracker leases,
             boolean replica,
@@ -55,7 +58,7 @@ public final class InstanceAnnouncer {
         this.leases = leases;
         this.replica = replica;
         this.monotonicMillis = monotonicMillis;
-        this.queue = new InstanceWriteQueue(instances, monotonicMillis);
+        this.queue = new InstanceWriteQueue(instances, voters, monotonicMillis);
         instances.addListener(queue);
     }
 
@@ -95,8 +98,12 @@ public final class InstanceAnnouncer {
         });
     }
 
+    private long createLeaseId() {
+        return random.nextLong() >>> 1 | 1;
+    }
+
     private CompletableFuture<Void> grantLease() {
-        long id = random.nextLong() >>> 1 | 1;
+        long id = createLeaseId();
         renewedMillis = monotonicMillis.getAsLong();
         return keyspace.write(new Command.GrantLease(id, LEASE_MILLIS))
                 .thenAccept(KeyspaceClient::requireDone)
@@ -133,12 +140,15 @@ public final class InstanceAnnouncer {
         stopped = true;
     }
 
-    /** Deletes the summaries and revokes the lease, after a stopping node has closed all connections. */
+    /** Withdraws the summaries and revokes the lease, after a stopping node has closed all connections. */
     public CompletableFuture<Void> withdraw() {
         long id = leaseId;
         if (id == 0) return completedFuture(null);
-        return CompletableFuture.allOf(
-                        queue.deleteSummaries().stream().map(store.async()::run).toArray(CompletableFuture[]::new))
+        long moving = createLeaseId();
+        return keyspace.write(new Command.GrantLease(moving, FleetRules.RECONNECTION_MILLIS))
+                .thenCompose(granted -> CompletableFuture.allOf(queue.withdrawSummaries(moving).stream()
+                        .map(store.async()::run)
+                        .toArray(CompletableFuture[]::new)))
                 .thenCompose(deleted -> keyspace.write(new Command.RevokeLease(id)))
                 .thenAccept(KeyspaceClient::requireDone);
     }

@@ -16,6 +16,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
+import dev.attune.rollout.write.VoterRoster;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.subscribe.ImpactAnalyzer;
@@ -26,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -103,21 +103,10 @@ public final class InstanceDirectory {
         return local;
     }
 
-    /**
-     * Returns the other nodes that may serve instances of a scope, each with the applications that it has announced. The announcement of
-     * an instance that has just connected can be missing. A read replica may be far away, so it is listed only with an announcement.
-     */
-    public CompletableFuture<Map<String, Set<String>>> listOtherNodes(InstanceScope scope, ReadLevel level) {
-        Map<String, Boolean> others = peers.listOthers();
-        if (others.isEmpty()) return completedFuture(Map.of());
-        return AnnouncedNodes.read(keyspace, scope, level).thenApply(announced -> {
-            Map<String, Set<String>> nodes = new TreeMap<>();
-            others.forEach((node, replica) -> {
-                Set<String> applications = announced.listApplications(node);
-                if (announced.holdsLease(node) && !(replica && applications.isEmpty())) nodes.put(node, applications);
-            });
-            return nodes;
-        });
+    /** Returns the announced voters of a scope, as far as this node has applied the log. */
+    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
+        return AnnouncedNodes.read(keyspace, scope, ReadLevel.STALE)
+                .thenApply(announced -> announced.toRoster(local.node(), peers.listOthers()));
     }
 
     /** Returns the instances of an application on all nodes. */

@@ -10,6 +10,7 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * instance that rejects a release, which triggers a notification. Thread-safe.
  */
 final class InstanceWriteQueue implements Instances.Listener {
-    /** After a restart, the earlier summaries stay for this long, so that a rollout waits for the instances that reconnect. */
-    static final long RECONNECT_MILLIS = 5_000;
+    /** After a restart, the earlier summaries stay for this long, so that writes and rollouts wait for the instances that reconnect. */
+    static final long RECONNECT_MILLIS = FleetRules.RECONNECTION_MILLIS;
 
     // Reports wait, and longer in a larger fleet, so that all reports about one release cause one write.
     private static final long REPORT_MILLIS = 400;
@@ -41,6 +43,7 @@ final class InstanceWriteQueue implements Instances.Listener {
     private static final int WRITE_BYTES_MAX = 512 << 10;
 
     private final Instances instances;
+    private final Function<InstanceScope, VoterPresence> voters;
     private final LongSupplier monotonicMillis;
     private final Map<InstanceScope, Summary> summaries = new HashMap<>();
     private final Set<InstanceScope> changed = new LinkedHashSet<>();
@@ -60,6 +63,7 @@ final class InstanceWriteQueue implements Instances.Listener {
 
         boolean mayBeStored;
         int written;
+        boolean announcesReconnection;
         long dueMillis = Long.MAX_VALUE;
         int expected;
         long expectedUntilMillis;
@@ -70,7 +74,9 @@ final class InstanceWriteQueue implements Instances.Listener {
         final Set<Long> rejectingConnections = new HashSet<>();
     }
 
-    InstanceWriteQueue(Instances instances, LongSupplier monotonicMillis) {
+    InstanceWriteQueue(
+            Instances instances, Function<InstanceScope, VoterPresence> voters, LongSupplier monotonicMillis) {
+        this.voters = voters;
         this.instances = instances;
         this.monotonicMillis = monotonicMillis;
     }
@@ -179,7 +185,7 @@ final class InstanceWriteQueue implements Instances.Listener {
     synchronized void inherit(InstanceScope application, int count) {
         Summary summary = schedule(application, 0);
         summary.mayBeStored = true;
-        summary.expected = count;
+        summary.expected = Math.max(1, count);
         summary.expectedUntilMillis = monotonicMillis.getAsLong() + RECONNECT_MILLIS;
     }
 
@@ -234,8 +240,13 @@ final class InstanceWriteQueue implements Instances.Listener {
             InstanceScope application = left.next();
             Summary summary = Objects.requireNonNull(summaries.get(application));
             int count = instances.count(application);
-            if (now < summary.dueMillis || (count < summary.expected && now < summary.expectedUntilMillis)) continue;
-            left.remove();
+            VoterPresence presence = voters.apply(application);
+            boolean reconnects = presence == VoterPresence.RECONNECTING;
+            boolean due = now >= summary.dueMillis || (summary.announcesReconnection && !reconnects);
+            if (!due || (count < summary.expected && now < summary.expectedUntilMillis)) continue;
+            // The end of the wait for a voter is written too.
+            if (!reconnects) left.remove();
+            summary.announcesReconnection = reconnects;
             summary.mayBeStored = true;
             summary.written = count;
             summary.expected = 0;
@@ -244,22 +255,29 @@ final class InstanceWriteQueue implements Instances.Listener {
             summary.rejectionWrite = null;
             Bytes key = InstanceSummary.key(application, instances.node());
             writes.add(
-                    count == 0
+                    count == 0 && !reconnects
                             ? Operation.Delete.of(key)
-                            : Operation.Put.of(key, new InstanceSummary(count, instances.run()).encode()));
+                            : Operation.Put.of(
+                                    key,
+                                    new InstanceSummary(count, instances.run(), presence != VoterPresence.NONE)
+                                            .encode()));
         }
         return writes;
     }
 
-    /** Returns the transactions that delete all summaries of this node. */
-    synchronized List<Operation.Txn> deleteSummaries() {
-        List<Operation> deletes = new ArrayList<>();
-        for (InstanceScope each : summaries.keySet())
-            deletes.add(Operation.Delete.of(InstanceSummary.key(each, instances.node())));
+    /** Returns the transactions that delete all summaries of this node. Those with voters stay until the lease expires. */
+    synchronized List<Operation.Txn> withdrawSummaries(long leaseId) {
+        List<Operation> writes = new ArrayList<>();
+        Bytes moving = new InstanceSummary(0, instances.run(), true).encode();
+        summaries.forEach((application, summary) -> {
+            Bytes key = InstanceSummary.key(application, instances.node());
+            boolean hadVoters = summary.expected > 0 || voters.apply(application) != VoterPresence.NONE;
+            writes.add(hadVoters ? Operation.Put.of(key, moving).withLease(leaseId) : Operation.Delete.of(key));
+        });
         List<Operation.Txn> txns = new ArrayList<>();
-        for (int from = 0; from < deletes.size(); from += WRITES_MAX)
+        for (int from = 0; from < writes.size(); from += WRITES_MAX)
             txns.add(new Operation.Txn(
-                    List.of(), deletes.subList(from, Math.min(deletes.size(), from + WRITES_MAX)), List.of()));
+                    List.of(), writes.subList(from, Math.min(writes.size(), from + WRITES_MAX)), List.of()));
         return txns;
     }
 }

@@ -35,6 +35,7 @@ public enum ClusterFeature {
     DEPARTURES(3, "A rollout that drops or replaces instances"),
     VOTE_QUERIES(3, "A vote outside a rollout"),
     APPLICATION_APPROVALS(3, "An approval rule for an application"),
+    WRITE_LOCKS(4, "A lock of a checked write"),
     FOURTH_LEVEL(4, "Compatibility level 4"),
     ;
 

@@ -78,13 +78,16 @@ final class BatchPlanner {
                 invalid);
     }
 
-    /** An edit of keys must not keep the values of a write that is reported as rolled back, unless its author has named that base. */
+    /** An edit that builds on the current content must not keep the values of a write that is reported as rolled back, unless its author has named that base. */
     private static FileSnapshot unlock(FileEdit edit, FileSnapshot stored, Set<Long> replaced) {
         if (stored.pointer()
                 .map(Pointer::hold)
                 .filter(lock -> replaced.contains(lock.rollout()))
                 .isEmpty()) return stored;
-        return stored.withoutLock(edit instanceof FileEdit.EditKeys && edit.base() == ReleaseMetadata.ANY_BASE);
+        boolean builds = edit instanceof FileEdit.EditKeys
+                || edit instanceof FileEdit.OfCanary
+                || edit instanceof FileEdit.Reencrypt;
+        return stored.withoutLock(builds && edit.base() == ReleaseMetadata.ANY_BASE);
     }
 
     private void add(FileEdit edit, FileSnapshot stored) {

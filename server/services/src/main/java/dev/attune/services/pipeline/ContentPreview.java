@@ -3,7 +3,6 @@ package dev.attune.services.pipeline;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Document;
 import dev.attune.config.release.Pointer;
-import dev.attune.config.release.RolloutLock;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.files.FileSnapshot;
@@ -77,7 +76,7 @@ final class ContentPreview {
     }
 
     private long findRollout() {
-        return snapshot.pointer().map(Pointer::hold).map(RolloutLock::rollout).orElse(0L);
+        return snapshot.pointer().map(Pointer::findRollout).orElse(0L);
     }
 
     private static List<KeyDiff.Entry> mask(List<KeyDiff.Entry> keys) {

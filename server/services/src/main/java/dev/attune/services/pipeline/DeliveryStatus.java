@@ -3,9 +3,13 @@ package dev.attune.services.pipeline;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Route;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.rollout.record.RolloutId;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.RolloutReasons;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,16 +28,32 @@ public record DeliveryStatus(
     /** The status of a checked write that no voting instance reads. */
     public static final DeliveryStatus NO_VOTERS = new DeliveryStatus(0, "", "", null, 0);
 
+    private static final long END_MILLIS = 60_000;
+
     /**
      * An outcome that a rollout has yet to decide.
      *
-     * @param end blocks until the rollout has ended
+     * @param end blocks until the rollout has ended, for at most the given milliseconds
      */
-    public record Open(RolloutId rollout, Supplier<DeliveryStatus> end) {}
+    public record Open(RolloutId rollout, LongFunction<DeliveryStatus> end) {}
 
     /** Declares the headers that {@link #addTo} sets. */
     public static Route declareOn(Route route) {
         return route.headers(ApiHeader.DELIVERY, ApiHeader.VOTES, ApiHeader.ROLLOUT, ApiHeader.WARNING);
+    }
+
+    /** Returns the final status of a write with these reports. */
+    public static DeliveryStatus of(FleetTally reports, long revision) {
+        String warning = reports.describeSilence(any -> true)
+                .map(silent -> silent + ", which will get the release later")
+                .orElse("");
+        return new DeliveryStatus(
+                null, reports.countAll() == 0 ? "" : reports.describeApplied(), warning, null, revision);
+    }
+
+    /** Returns this status with the number of votes, and with a first warning unless that is empty. */
+    public DeliveryStatus afterVote(int accepted, String unchecked) {
+        return new DeliveryStatus(accepted, summary, RolloutReasons.join(unchecked, warning), open, revision);
     }
 
     public DeliveryStatus at(long committed) {
@@ -57,7 +77,22 @@ public record DeliveryStatus(
      * and with {@code OUTCOME_UNKNOWN} after a minute.
      */
     public DeliveryStatus awaitEnd() {
-        return open == null ? this : open.end.get();
+        DeliveryStatus status = await(END_MILLIS);
+        if (status.open != null) throw toUnknownOutcome(status.open.rollout, "its rollout has not ended yet");
+        return status;
+    }
+
+    /** Waits like {@link #awaitEnd}, but returns an open status when this time or that of the caller is over. */
+    public DeliveryStatus await(long millis) {
+        return open == null ? this : open.end.apply(millis);
+    }
+
+    /** Returns the failure that names the rollout of an undecided write. */
+    public static AttuneException toUnknownOutcome(RolloutId id, String cause) {
+        return new AttuneException(
+                ErrorCode.OUTCOME_UNKNOWN,
+                "The outcome of the write is unknown: " + cause + ". Run: attune rollout watch " + id.environment()
+                        + " " + id.number());
     }
 
     /** Returns the response with this status in its headers. */

@@ -88,7 +88,7 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, long revisio
     static Optional<Operation> planRecord(Plan.PlannedEdit planned, ReleaseMetadata metadata) {
         FileEdit edit = planned.resolved().edit();
         boolean releasesCanary = edit instanceof FileEdit.ReleaseCanary;
-        if (!edit.changesValuesForAll() && !releasesCanary) return Optional.empty();
+        if (!edit.changesValuesForAll()) return Optional.empty();
         FileSnapshot snapshot = planned.snapshot();
         Coordinate file = edit.file();
         Map<String, String> before =

@@ -22,7 +22,7 @@ public sealed interface FileEdit {
 
     /** Returns whether the edit can give all instances other values, so that they have something to vote on. */
     default boolean changesValuesForAll() {
-        return !(this instanceof OfCanary || this instanceof Reencrypt);
+        return this instanceof ReleaseCanary || !(this instanceof OfCanary || this instanceof Reencrypt);
     }
 
     /** Returns the action of the audit record, if this edit is written alone. */

@@ -19,6 +19,9 @@ public interface InstanceDelivery {
         public void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {}
 
         @Override
+        public void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {}
+
+        @Override
         public PreparedWrite prepare(StoreView view, Order order) {
             return new PreparedWrite(order.plan(), order.plan().toWrites(), DeliveryStatus.NONE);
         }
@@ -50,6 +53,12 @@ public interface InstanceDelivery {
      * a few seconds.
      */
     void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan);
+
+    /**
+     * If a checked write has locked one of the files, gives it a moment to end, hands it over to a rollout, and ends the attempt. A caller
+     * that does not wait for its turn then has to deal only with rollouts.
+     */
+    void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan);
 
     /** Returns the writes of an order, and how to commit them. Writes nothing. */
     PreparedWrite prepare(StoreView view, Order order);

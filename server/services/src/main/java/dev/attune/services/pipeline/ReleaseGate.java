@@ -6,6 +6,7 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.RolloutLock;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -223,9 +225,16 @@ public final class ReleaseGate {
             return plan.describeTunedKeys();
         }
 
-        /** Returns whether all edits change what every instance gets, unlike those of canary rules. */
+        /** Returns whether all edits change what every instance gets, and none is forced past their rejection. */
         public boolean allowsVote() {
-            return plan.batch().edits().stream().allMatch(FileEdit::changesValuesForAll);
+            return plan.batch().edits().stream()
+                    .allMatch(each -> each.changesValuesForAll()
+                            && !(each instanceof FileEdit.ReleaseCanary canary && canary.force()));
+        }
+
+        /** Returns whether a rollout can hold the vote. It cannot on the release of a canary rule, which makes no new release. */
+        public boolean allowsRollout() {
+            return plan.batch().edits().stream().noneMatch(FileEdit.OfCanary.class::isInstance);
         }
 
         /** Returns the author, message and time of the releases. */
@@ -244,10 +253,19 @@ public final class ReleaseGate {
 
         /** Returns the numbers of the rollouts that are changing one of the files. */
         public SortedSet<Long> findRunningRollouts() {
-            SortedSet<Long> rollouts = new TreeSet<>();
-            for (Plan.PlannedEdit each : plan.files())
-                each.snapshot().pointer().map(Pointer::hold).ifPresent(lock -> rollouts.add(lock.rollout()));
-            return rollouts;
+            return listLocks()
+                    .filter(lock -> !lock.isOfWrite())
+                    .map(RolloutLock::rollout)
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
+
+        /** Returns the locks that rollouts and open writes hold on the files. */
+        public Stream<RolloutLock> listLocks() {
+            return files.stream().flatMap(each -> each.pointer().map(Pointer::hold).stream());
+        }
+
+        public String environment() {
+            return files.get(0).file().environment();
         }
 
         /** Returns the writes that make the releases current at once. */

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  *       tuning policy with its own records. {@link InstanceDelivery} asks the instances before that, and waits for their reports after it.
  * </ol>
  *
- * <p>The first two steps only read, so a dry run is the same code without the third. Nothing is locked. The transaction compares the revisions
+ * <p>The first two steps only read, so a dry run is the same code without the third. Planning locks nothing. The transaction compares the revisions
  * that the plan depends on, and {@link Transactions} repeats all three steps if another writer was faster. While the outcome of
  * a write is open, the next writer of its file waits, and then plans again. An urgent write does not wait. Thread-safe; blocks.
  */
@@ -184,7 +184,13 @@ public final class WritePipeline {
     }
 
     /** Works like {@link #admit}, for a caller that has its own way to handle a file that a rollout is changing. */
-    public ReleaseGate.AdmittedPlan admitWithoutWaiting(StoreView view, Batch batch) {
+    public ReleaseGate.AdmittedPlan admitDuringRollout(StoreView view, Batch batch) {
+        ReleaseGate.AdmittedPlan plan = admitWithoutWaiting(view, batch);
+        delivery.handOverOpenWrite(view, plan);
+        return plan;
+    }
+
+    private ReleaseGate.AdmittedPlan admitWithoutWaiting(StoreView view, Batch batch) {
         return gate.admit(plan(view, batch).requireValid());
     }
 
@@ -205,6 +211,7 @@ public final class WritePipeline {
                 ? strategy
                 : plan.files().get(0).environment().delivery().strategyAt(compatibilityLevel());
         InstanceDelivery.Order order = new InstanceDelivery.Order(plan, chosen, change, Set.of());
+        if (order.isUrgent()) delivery.handOverOpenWrite(view, plan);
         Set<Long> replaced = order.isUrgent() ? delivery.findWritesInFlight(view, plan) : Set.of();
         if (replaced.isEmpty()) return delivery.prepare(view, order);
         ReleaseGate.AdmittedPlan unlocked =

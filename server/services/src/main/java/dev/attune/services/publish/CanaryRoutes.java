@@ -21,6 +21,7 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.DeliveryStatus;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
@@ -63,11 +64,14 @@ public final class CanaryRoutes implements Routes {
                 .needs(Verb.RELEASE)
                 .returns(204)
                 .summary("Ends the rule; its instances get what the others get."));
-        table.add(WriteRequests.withReason(
-                        Route.post(RULE + "/promote", Permission.PUBLISH, "promoteGrayRule", this::promote))
-                .query("force", "true to do it even if that undoes a newer release that all others have")
+        table.add(WriteRequests.withReason(DeliveryStatus.declareOn(
+                        Route.post(RULE + "/promote", Permission.PUBLISH, "promoteGrayRule", this::promote)))
+                .query(
+                        "force",
+                        "true to do it without a vote, and even if that undoes a newer release that all others have")
                 .needs(Verb.RELEASE)
                 .returns(204)
+                .returns(202)
                 .summary("Gives the rule's release to all instances and ends the rule."));
     }
 
@@ -108,9 +112,9 @@ public final class CanaryRoutes implements Routes {
     private Reply promote(Request request) {
         boolean force = FileRequests.force(request);
         WriteOptions edit = WriteRequests.readOptions(request, files);
-        long revision = canaries.release(
+        DeliveryStatus status = canaries.release(
                 request.principal(), FileRequests.coordinate(request), request.path("rule"), force, edit);
-        return Reply.empty(204).revision(revision);
+        return status.addTo(Reply.empty(status.toHttpStatus(204)).revision(status.revision()));
     }
 
     /** Returns the rule of a request, with a new salt. Fails with {@code INVALID_ARGUMENT}. */

@@ -5,6 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.pipeline.WritePipeline;
@@ -44,14 +45,14 @@ public final class CanaryService {
     }
 
     /**
-     * Gives the release of a rule to all instances, and returns the revision.
+     * Gives the release of a rule to all instances, after their vote.
      *
-     * @param force also if that undoes releases that were made after the rule was set
+     * @param force without a vote, and also if that undoes releases that were made after the rule was set
      */
-    public long release(Principal caller, Coordinate file, String rule, boolean force, WriteOptions options) {
+    public DeliveryStatus release(Principal caller, Coordinate file, String rule, boolean force, WriteOptions options) {
         caller.require(file, Verb.RELEASE);
         return write(caller, new FileEdit.ReleaseCanary(file, rule, force, null), options)
-                .revision();
+                .delivery();
     }
 
     private PublishResult write(Principal caller, FileEdit edit, WriteOptions options) {

@@ -1,5 +1,6 @@
 package dev.attune.services.publish;
 
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
@@ -14,6 +15,7 @@ import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.secrets.Secrets;
 import java.time.Clock;
+import java.util.function.Supplier;
 
 /** The services for files on one keyspace, as a node or a test wires them. Pass a class only the parts that it uses. */
 public record FileServices(
@@ -22,7 +24,8 @@ public record FileServices(
         CanaryService canaries,
         WritePipeline pipeline,
         DeclaredValues declared,
-        PolicyCache policyCache) {
+        PolicyCache policyCache,
+        Supplier<CompatibilityLevel> level) {
     public static FileServices create(
             Keyspace keyspace,
             Clock clock,
@@ -50,7 +53,8 @@ public record FileServices(
                 new CanaryService(pipeline, clock),
                 pipeline,
                 declared,
-                policyCache);
+                policyCache,
+                store::compatibilityLevel);
     }
 
     /** Creates services whose writes ask no instance. */

@@ -50,12 +50,7 @@ public final class ParticipantRoutes implements Routes {
     private final Voters voters;
     private final Map<String, Participant> participants = new ConcurrentHashMap<>();
 
-    private record Participant(
-            String caller,
-            InstanceSpec spec,
-            InstanceRegistry.Entry entry,
-            PriorRejections prior,
-            CompletableFuture<Voters.Seat> seat) {}
+    private record Participant(String caller, InstanceSpec spec, InstanceRegistry.Entry entry, VoterConnection voter) {}
 
     public ParticipantRoutes(SubscriptionService subscriptions, InstanceRegistry instances, Voters voters) {
         this.subscriptions = subscriptions;
@@ -95,11 +90,7 @@ public final class ParticipantRoutes implements Routes {
         var subscribe = subscriptions.subscribe(caller, new SubscriptionService.Criteria(spec, files, false, 0));
         return Reply.events(stream -> {
                     InstanceRegistry.Entry entry = instances.joined(caller, spec, files, true);
-                    serve(
-                            stream,
-                            new Participant(
-                                    caller.name(), spec, entry, new PriorRejections(entry), new CompletableFuture<>()),
-                            subscribe);
+                    serve(stream, new Participant(caller.name(), spec, entry, new VoterConnection(entry)), subscribe);
                 })
                 .now();
     }
@@ -111,22 +102,20 @@ public final class ParticipantRoutes implements Routes {
         String session = UUID.randomUUID().toString();
         participants.put(session, participant);
         stream.offer("", "session", Json.write(new SessionEvent(session)));
-        SubscriptionService.Subscription subscription = subscribe.apply(message -> send(stream, participant, message));
-        Voters.Seat seat = voters.joined(participant.spec, subscription);
-        participant.seat.complete(seat);
+        SubscriptionService.Subscription subscription = participant.voter.start(
+                subscribe, message -> send(stream, message), started -> voters.joined(participant.spec, started));
         stream.onRoom(subscription::resume);
         stream.onClose(() -> {
             participants.remove(session);
             subscription.close();
             participant.entry.left();
-            seat.left();
+            participant.voter.findSeat().ifPresent(Voters.Seat::left);
         });
         // The stream may have refused a message before onRoom was set.
         subscription.resume();
     }
 
-    private static boolean send(SseStream stream, Participant participant, SubscriptionMessage message) {
-        participant.prior.beforeSending(message);
+    private static boolean send(SseStream stream, SubscriptionMessage message) {
         if (message instanceof SubscriptionMessage.Directed directed) {
             Directive directive = directed.directive();
             SharedUpdate update = directed.update();
@@ -137,9 +126,7 @@ public final class ParticipantRoutes implements Routes {
                     Json.write(
                             new DirectiveEvent(directive.kind().name(), directive.rollout(), directive.step(), json)));
         }
-        boolean sent = SseRoutes.send(stream, message);
-        if (sent && message instanceof SharedUpdate update) participant.entry.offered(update.update());
-        return sent;
+        return SseRoutes.send(stream, message);
     }
 
     private CompletableFuture<Reply> report(Request request) {
@@ -154,13 +141,11 @@ public final class ParticipantRoutes implements Routes {
             throw new AttuneException(
                     ErrorCode.NOT_FOUND,
                     "session: not open on this node for this token. Open the event stream again and post to the same node.");
-        if (!states.isEmpty()) participant.entry.report(states, List.of());
-        return participant.seat.thenApply(seat -> {
-            if (answer.isPresent() && !seat.offer(participant.prior.excuse(answer.get())))
-                throw new AttuneException(
-                        ErrorCode.OVERLOADED,
-                        "Too many responses of this instance are waiting, and this node's memory for rollouts is in use.");
-            return Reply.empty(204);
-        });
+        if (!states.isEmpty()) participant.voter.report(states, List.of());
+        if (answer.isPresent() && !participant.voter.offer(answer.get()))
+            throw new AttuneException(
+                    ErrorCode.OVERLOADED,
+                    "Too many responses of this instance are waiting, and this node's memory for rollouts is in use.");
+        return Reply.empty(204).now();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * the release did not make it worse. The node decides this from the instance's reports, so it works for every client.
  * One for each subscription. Thread-safe.
  */
-public final class PriorRejections {
+final class PriorRejections {
     // An instance that never responds must not fill the memory. The oldest directives keep their veto.
     private static final int UNANSWERED_MAX = 512;
 
@@ -28,12 +28,12 @@ public final class PriorRejections {
     /** A directive, and the reasons that the instance had reported before it saw the directive's release. */
     private record Asked(Directive directive, Set<String> reasons) {}
 
-    public PriorRejections(InstanceRegistry.Entry entry) {
+    PriorRejections(InstanceRegistry.Entry entry) {
         this.entry = entry;
     }
 
     /** Call this before a message is sent to the instance. */
-    public void beforeSending(SubscriptionMessage message) {
+    void beforeSending(SubscriptionMessage message) {
         if (message instanceof SharedUpdate) beforeUpdate();
         else if (message instanceof SubscriptionMessage.Directed directed) beforeDirective(directed.directive());
     }
@@ -56,7 +56,7 @@ public final class PriorRejections {
     }
 
     /** Returns an abstention in place of a rejection that is older than the release, and any other response unchanged. */
-    public synchronized Answer excuse(Answer answer) {
+    synchronized Answer excuse(Answer answer) {
         Asked asked = unanswered.get(answer.rollout());
         if (asked == null || asked.directive.step() != answer.step()) return answer;
         unanswered.remove(answer.rollout());

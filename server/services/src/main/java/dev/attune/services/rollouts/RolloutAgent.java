@@ -1,20 +1,26 @@
 package dev.attune.services.rollouts;
 
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.agent.Agent;
 import dev.attune.rollout.agent.InstanceWrite;
 import dev.attune.rollout.agent.PendingDirective;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.Target;
+import dev.attune.rollout.rules.FleetRules;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.subscribe.OwedDirective;
 import dev.attune.services.subscribe.SubscriptionService;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -116,7 +122,7 @@ final class RolloutAgent {
     void settle() {
         for (PendingDirective due : agent.due()) {
             LocalSubscription seat = seats.get(due.subscription());
-            if (seat != null) seat.subscription.direct(due.directive());
+            if (seat != null) direct(due.subscription(), seat, due.directive());
         }
         if (inFlight >= IN_FLIGHT_MAX) return;
         Map<RolloutId, List<InstanceWrite>> batches = new LinkedHashMap<>();
@@ -126,6 +132,17 @@ final class RolloutAgent {
         for (List<InstanceWrite> same : batches.values())
             for (int from = 0; from < same.size(); from += BATCH)
                 write(List.copyOf(same.subList(from, Math.min(same.size(), from + BATCH))));
+    }
+
+    private void direct(long id, LocalSubscription seat, Directive directive) {
+        Rollout rollout = Objects.requireNonNull(rollouts.find(new RolloutId(seat.environment, directive.rollout())));
+        Target target = Objects.requireNonNull(rollout.targets().get(seat.instance));
+        Runnable abstain = () -> lane.execute(() -> {
+            answered(id, Answer.abstain(directive, FleetRules.NOT_SWITCHED));
+            settle.run();
+        });
+        boolean needsSwitch = FleetRules.needsSwitch(rollout.record().plan(), target.progress(), directive);
+        seat.subscription.direct(new OwedDirective(directive, null, needsSwitch ? abstain : null, null));
     }
 
     private void write(List<InstanceWrite> batch) {

@@ -2,18 +2,29 @@ package dev.attune.services.rollouts;
 
 import dev.attune.rollout.coordinate.InstanceChange;
 import dev.attune.rollout.coordinate.Transition;
+import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.RolloutRecord;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the steps of rollouts. A leader may see only some of them, so each line says who changed what. */
-final class RolloutLog {
+/** Logs the steps of rollouts, and the outcomes of writes. A leader may see only some of them, so each line says who changed what. */
+public final class RolloutLog {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutLog.class);
     private static final int FILES_MAX = 5;
 
     private RolloutLog() {}
+
+    /** Logs what became of an ordinary write. */
+    public static void logWrite(String outcome, RolloutPlan plan, String reason) {
+        LOG.info(
+                "event=write-{} author={} files={} reason=\"{}\"",
+                outcome,
+                plan.author(),
+                nameFiles(plan),
+                reason.replace('"', '\'').replaceAll("\\p{Cntrl}", " "));
+    }
 
     static void logMove(RolloutRecord before, RolloutRecord next) {
         LOG.info(
@@ -26,7 +37,7 @@ final class RolloutLog {
                 next.targets(),
                 next.paused(),
                 next.plan().author(),
-                nameFiles(next),
+                nameFiles(next.plan()),
                 next.reason().replace('"', '\''));
     }
 
@@ -45,11 +56,11 @@ final class RolloutLog {
         }
     }
 
-    private static String nameFiles(RolloutRecord record) {
-        String first = record.plan().files().stream()
+    private static String nameFiles(RolloutPlan plan) {
+        String first = plan.files().stream()
                 .limit(FILES_MAX)
                 .map(each -> each.file().toString())
                 .collect(Collectors.joining(","));
-        return record.plan().files().size() > FILES_MAX ? first + ",..." : first;
+        return plan.files().size() > FILES_MAX ? first + ",..." : first;
     }
 }

@@ -114,7 +114,7 @@ public final class RolloutOperations {
                     new Batch(load.items(), metadata, load.change().isEmpty() ? Clearance.ROLLOUT : Clearance.FULL);
             ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
                     ? pipeline.admit(view, batch)
-                    : pipeline.admitWithoutWaiting(view, batch);
+                    : pipeline.admitDuringRollout(view, batch);
             reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
             RolloutRequest chosen = RestartDefaults.apply(
@@ -211,7 +211,7 @@ public final class RolloutOperations {
             ReleaseMetadata metadata =
                     new ReleaseMetadata(who, request.message(), clock.millis(), ReleaseMetadata.ANY_BASE).byPolicy();
             ReleaseGate.AdmittedPlan plan =
-                    pipeline.admitWithoutWaiting(view, new Batch(load.items(), metadata, Clearance.FULL));
+                    pipeline.admitDuringRollout(view, new Batch(load.items(), metadata, Clearance.FULL));
             Set<Long> running = plan.findRunningRollouts();
             if (!running.isEmpty())
                 throw new AttuneException(ErrorCode.CONFLICT, "Rollout " + running + " moves the file already.");

@@ -3,7 +3,6 @@ package dev.attune.services.rollouts;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutId;
@@ -16,7 +15,7 @@ import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.store.WatchSpec;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -66,13 +65,13 @@ final class RolloutWatcher {
                 .whenComplete((done, failure) -> watch.close());
     }
 
-    /** Returns the progress of each target; nothing if the rollout was deleted meanwhile. */
-    Map<InstanceRef, InstanceProgress> readTargets(RolloutId id, Observation seen) {
-        Map<InstanceRef, InstanceProgress> targets = new TreeMap<>();
+    /** Returns the targets; nothing if the rollout was deleted meanwhile. */
+    SortedMap<InstanceRef, Target> readTargets(RolloutId id, Observation seen) {
+        SortedMap<InstanceRef, Target> targets = new TreeMap<>();
         for (KeyValue each :
                 store.range(RolloutKeys.instances(id.environment(), id.number()), ReadLevel.atLeast(seen.revision)))
             if (RolloutKeys.parse(each.key()).orElse(null) instanceof RolloutKeys.Address.OfInstance target)
-                targets.put(target.instance(), Target.decode(each).progress());
+                targets.put(target.instance(), Target.decode(each));
         return targets;
     }
 

@@ -15,7 +15,6 @@ import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
@@ -43,17 +42,17 @@ final class WriteEnding {
     }
 
     /**
-     * Plans a rollout for the releases of a published write that are still current.
+     * Plans a rollout for a published write. That of an earlier version has no lock, so its releases may have been replaced.
      *
      * @param failure why the write is rolled back at once; empty if the rollout takes it over
      */
-    Optional<WriteRollouts.Start> planStart(StoreView view, RolloutPlan written, Optional<String> failure) {
+    Transition.Part planStart(StoreView view, RolloutPlan written, Optional<String> failure) {
         Map<FileMove, Pointer> current = new LinkedHashMap<>();
         for (FileMove each : written.files()) {
             Pointer pointer = readPointer(view, each.file());
-            if (pointer.stable() == each.after() && pointer.hold() == null) current.put(each, pointer);
+            if (pointer.stable() == each.after() && pointer.findRollout() == 0) current.put(each, pointer);
         }
-        if (current.isEmpty()) return Optional.empty();
+        if (current.isEmpty()) return join(List.of());
         RolloutCounter counter = RolloutCounter.read(view, written.environment());
         RolloutRecord started = RolloutRecord.created(
                 counter.next(), written.withFiles(List.copyOf(current.keySet())), Phase.PENDING, audit.millis());
@@ -69,7 +68,21 @@ final class WriteEnding {
                         : pointer.withHold(RolloutLock.of(record.number(), move.after(), move.before())))));
         ChangeCompletion.planReopening(view, record).ifPresent(parts::add);
         if (failure.isPresent()) parts.add(recordEnd("rollout", record));
-        return Optional.of(new WriteRollouts.Start(new RolloutId(record.environment(), record.number()), join(parts)));
+        return join(parts);
+    }
+
+    /** Returns the moves of an urgent write from the releases before those that it replaces, so that its rollback does not bring them back. */
+    static List<FileMove> skipReplaced(StoreView view, List<FileMove> moves) {
+        List<FileMove> undoable = new ArrayList<>();
+        for (FileMove each : moves) {
+            long before = view.get(FileKeys.pointer(each.file()))
+                    .map(Pointer::decode)
+                    .map(Pointer::hold)
+                    .map(RolloutLock::former)
+                    .orElse(each.before());
+            if (before != each.after()) undoable.add(new FileMove(each.file(), before, each.after()));
+        }
+        return undoable;
     }
 
     /** Plans the end of a rollout that an urgent write replaces. Its other files return to their earlier releases. */

@@ -11,19 +11,21 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.Deadlines;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
-import dev.attune.rollout.record.InstanceProgress;
-import dev.attune.rollout.record.InstanceRef;
-import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.concurrent.WaitingWrites;
 import dev.attune.services.files.FileSnapshot;
@@ -39,7 +41,6 @@ import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -52,10 +53,6 @@ import java.util.stream.Collectors;
 public final class WriteRollouts {
     // A node that is slower than this may have voters, which the rollout then finds.
     private static final long QUERY_MILLIS = 200;
-    // Released clients give up after ten seconds.
-    private static final long RESPONSE_MILLIS = 6_000;
-    private static final long END_MILLIS = 60_000;
-    private static final int NAMED_INSTANCES_MAX = 5;
 
     private final KeyspaceClient store;
     private final InstanceDirectory instances;
@@ -76,13 +73,10 @@ public final class WriteRollouts {
         this.waiting = waiting;
     }
 
-    /** A new rollout, and what stores it. */
-    public record Start(RolloutId id, Transition.Part part) {}
-
     /** Returns those of the running rollouts that deliver an ordinary write. */
-    public Set<Long> selectWrites(StoreView view, String environment, Set<Long> running) {
-        return running.stream()
-                .filter(number -> view.get(RolloutKeys.record(environment, number))
+    public Set<Long> selectWrites(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        return plan.findRunningRollouts().stream()
+                .filter(number -> view.get(RolloutKeys.record(plan.environment(), number))
                         .filter(each -> RolloutRecordCodec.decodeRecord(each.value())
                                 .plan()
                                 .isDirect())
@@ -90,29 +84,35 @@ public final class WriteRollouts {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the rollout that a checked write becomes if its outcome stays open. Its {@code lostAfterMillis} is the vote timeout. */
-    public RolloutPlan describe(InstanceDelivery.Order order, PlannedWrites writes) {
-        boolean restarts = order.plan().files().get(0).environment().restart()
-                && store.compatibilityLevel().enables(Behavior.WRITES_RESTART);
-        return toPlan(order, writes, true).withRestarts(restarts ? RestartDefaults.REQUESTED : RestartPlan.DEFAULT);
+    /**
+     * Returns the rollout that a checked write becomes if its outcome stays open; empty if it has nothing to undo. Its {@code lostAfterMillis}
+     * is the vote timeout.
+     */
+    public Optional<RolloutPlan> describe(StoreView view, InstanceDelivery.Order order, PlannedWrites writes) {
+        List<FileMove> moves =
+                order.replaced().isEmpty() ? writes.listMoves() : WriteEnding.skipReplaced(view, writes.listMoves());
+        return moves.isEmpty() ? Optional.empty() : Optional.of(toPlan(order, moves, true));
     }
 
-    private static RolloutPlan toPlan(InstanceDelivery.Order order, PlannedWrites writes, boolean published) {
+    private RolloutPlan toPlan(InstanceDelivery.Order order, List<FileMove> moves, boolean checked) {
+        boolean restarts = checked
+                && order.plan().files().get(0).environment().restart()
+                && store.compatibilityLevel().enables(Behavior.WRITES_RESTART);
         long voteMillis = TimeUnit.SECONDS.toMillis(
                 order.plan().files().get(0).environment().delivery().voteSeconds());
         Deadlines usual = Deadlines.DEFAULT;
-        boolean checked = order.strategy() == WriteStrategy.CHECKED;
         ReleaseMetadata metadata = order.plan().metadata();
         return new RolloutPlan(
-                writes.listMoves(),
+                moves,
                 checked
-                        ? new Strategy.Checked(voteMillis, usual.applyMillis(), usual.undoMillis(), true, published)
+                        ? new Strategy.Checked(voteMillis, usual.applyMillis(), usual.undoMillis(), true)
                         : new Strategy.Atomic(Quorum.ALL, usual),
                 metadata.author(),
                 Excerpts.truncate(metadata.message(), RolloutPlan.MESSAGE_MAX / 2),
                 "",
                 checked ? voteMillis : RolloutRequestReader.LOST_MILLIS,
-                order.change());
+                order.change(),
+                restarts ? RestartDefaults.REQUESTED : RestartPlan.DEFAULT);
     }
 
     /**
@@ -130,7 +130,7 @@ public final class WriteRollouts {
         PlannedWrites writes = endReplaced(view, order, plan.toWrites(counter.next()));
         RolloutRecord record = RolloutRecord.created(
                 counter.next(),
-                toPlan(order, writes, false),
+                toPlan(order, writes.listMoves(), checked),
                 Phase.PENDING,
                 plan.metadata().timeMillis());
         memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
@@ -140,7 +140,7 @@ public final class WriteRollouts {
         return new PreparedWrite(
                 plan, writes.with(List.of(counter.unchanged()), records).byRollout(id), (all, onRefusal) -> {
                     view.commit(all.conditions(), all.operations());
-                    return awaitOutcome(id, checked ? RESPONSE_MILLIS - view.elapsedMillis() : 0);
+                    return awaitOutcome(id, checked ? WriteTimeouts.RESPONSE_MILLIS - view.elapsedMillis() : 0);
                 });
     }
 
@@ -149,8 +149,9 @@ public final class WriteRollouts {
                 scope, files.stream().map(FileSnapshot::file).toList());
         return Futures.await(instances
                 .query(affected, new InstanceQuery.Ids(), view.level())
-                .thenApply(found -> found.value().stream()
-                        .anyMatch(part -> !part.result().voting().isEmpty()))
+                .thenApply(found -> !found.pending().isEmpty()
+                        || found.value().stream()
+                                .anyMatch(part -> !part.result().voting().isEmpty()))
                 .completeOnTimeout(true, QUERY_MILLIS, TimeUnit.MILLISECONDS));
     }
 
@@ -164,46 +165,39 @@ public final class WriteRollouts {
         return all;
     }
 
-    /** Plans the rollout that takes over a published write. Returns nothing if later writes have replaced all its releases. */
-    public Optional<Start> planTakeover(StoreView view, RolloutPlan plan) {
+    /** Plans the rollout that takes over a published write.  */
+    public Transition.Part planTakeover(StoreView view, RolloutPlan plan) {
         return endings.planStart(view, plan, Optional.empty());
     }
 
     /** Plans like {@link #planTakeover}, for a write that is rolled back in the same transaction. */
-    public Optional<Start> planRollback(StoreView view, RolloutPlan plan, String reason) {
+    public Transition.Part planRollback(StoreView view, RolloutPlan plan, String reason) {
         return endings.planStart(view, plan, Optional.of(reason));
     }
 
     /** Returns the open outcome of a write that this rollout decides. */
-    public DeliveryStatus.Open toOpen(RolloutId id) {
-        return new DeliveryStatus.Open(id, () -> {
-            DeliveryStatus status = awaitOutcome(id, END_MILLIS);
-            if (status.open() != null) throw toUnknownOutcome(id, "its rollout has not ended yet");
-            return status;
-        });
+    public DeliveryStatus toOpen(RolloutId id, long revision) {
+        return new DeliveryStatus(
+                null, "", "", new DeliveryStatus.Open(id, millis -> awaitOutcome(id, millis)), revision);
     }
 
-    private DeliveryStatus awaitOutcome(RolloutId id, long millis) {
+    /** Waits for the rollout of a write, and fails if it is aborted or rolled back. The result is open if the time is over first. */
+    public DeliveryStatus awaitOutcome(RolloutId id, long millis) {
         RolloutWatcher.Observation seen;
         try {
-            seen = waiting.run(true, () -> watcher.await(id, Phase.ABORTING::equals, millis));
+            seen = waiting.run(true, () -> watcher.await(id, Phase.ABORTING::equals, CallerDeadline.limit(millis)));
         } catch (AttuneException e) {
             // Other codes would say that nothing was applied.
-            throw toUnknownOutcome(id, String.valueOf(e.getMessage()));
+            throw DeliveryStatus.toUnknownOutcome(id, String.valueOf(e.getMessage()));
         }
         RolloutRecord record = seen.record();
         // Only a successful write is deleted this soon.
         if (record == null) return DeliveryStatus.NONE.at(seen.revision());
         if (record.phase().isFailure()) throw toFailure(record);
-        if (!record.phase().isEnd()) return new DeliveryStatus(null, "", "", toOpen(id), seen.revision());
-        return summarize(record, watcher.readTargets(id, seen), seen.revision());
-    }
-
-    private static AttuneException toUnknownOutcome(RolloutId id, String cause) {
-        return new AttuneException(
-                ErrorCode.OUTCOME_UNKNOWN,
-                "The outcome of the write is unknown: " + cause + ". Run: attune rollout watch " + id.environment()
-                        + " " + id.number());
+        if (!record.phase().isEnd()) return toOpen(id, seen.revision());
+        FleetTally reports = FleetTally.of(new Rollout(record, seen.revision(), watcher.readTargets(id, seen)));
+        return DeliveryStatus.of(reports, seen.revision())
+                .warn(Optional.of(record.reason()).filter(text -> !text.isEmpty()));
     }
 
     private static AttuneException toFailure(RolloutRecord record) {
@@ -211,26 +205,5 @@ public final class WriteRollouts {
         return new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 (used ? "The release was rolled back: " : "Nothing was published: ") + record.reason());
-    }
-
-    private static DeliveryStatus summarize(
-            RolloutRecord record, Map<InstanceRef, InstanceProgress> targets, long revision) {
-        List<String> unresponsive = new ArrayList<>();
-        List<String> inactive = new ArrayList<>();
-        targets.forEach((instance, progress) -> {
-            if (progress.state() == InstanceState.LOST) unresponsive.add(instance.toString());
-            if (!progress.notInEffect().isEmpty()) inactive.add(progress.notInEffect());
-        });
-        String summary =
-                "applied on " + (targets.size() - unresponsive.size()) + " of " + targets.size() + " instances";
-        if (!inactive.isEmpty()) summary += "; not in effect on " + inactive.size() + " (" + inactive.get(0) + ")";
-        List<String> warnings = new ArrayList<>();
-        if (!unresponsive.isEmpty())
-            warnings.add("no response from "
-                    + String.join(", ", unresponsive.subList(0, Math.min(unresponsive.size(), NAMED_INSTANCES_MAX)))
-                    + (unresponsive.size() > NAMED_INSTANCES_MAX ? " and others" : "")
-                    + ", which will get the release later");
-        if (!record.reason().isEmpty()) warnings.add(record.reason());
-        return new DeliveryStatus(null, targets.isEmpty() ? "" : summary, String.join("; ", warnings), null, revision);
     }
 }

@@ -11,7 +11,6 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
-import dev.attune.model.rollout.Directive;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.WatchInbox;
@@ -171,19 +170,28 @@ final class ApplicationFollower {
     }
 
     void direct(Subscriber subscriber, OwedDirective due) {
-        Directive directive = due.directive();
         lane.execute(() -> {
             if (subscriber.isClosed() || stopped) return;
-            subscriber.owed.merge(directive.rollout(), due, OwedDirective::later);
-            owed.add(subscriber);
-            direct(subscriber);
-            Keyspace.Watch source = watch;
-            // Unless a file changes, only a progress message shows that this node has reached the revision.
-            if (source != null && directive.revision() > Math.max(state.revision(), progressRequested)) {
-                progressRequested = directive.revision();
-                source.requestProgress();
-            }
+            subscriber.owe(due);
+            directAt(subscriber, due.directive().revision());
         });
+    }
+
+    void published(Subscriber subscriber, long number, long revision) {
+        lane.execute(() -> {
+            if (!subscriber.isClosed() && !stopped && subscriber.oweCommit(number, revision))
+                directAt(subscriber, revision);
+        });
+    }
+
+    private void directAt(Subscriber subscriber, long revision) {
+        owed.add(subscriber);
+        direct(subscriber);
+        // Unless a file changes, only a progress message shows that this node has reached the revision.
+        if (watch != null && revision > Math.max(state.revision(), progressRequested)) {
+            progressRequested = revision;
+            watch.requestProgress();
+        }
     }
 
     /** Sends the pending directives, each after every update up to its revision. */
@@ -201,14 +209,8 @@ final class ApplicationFollower {
 
     /** Returns whether the directive is done with, and can be removed from the pending ones. */
     private boolean send(View view, Subscriber subscriber, OwedDirective due) {
-        Directive directive = due.directive();
         ProposedWrite proposal = due.proposal();
-        if (proposal == null)
-            return subscriber.send(new SubscriptionMessage.Directed(
-                    directive,
-                    directive.kind().carriesUpdate()
-                            ? view.afterSwitch(state, subscriber, directive.rollout())
-                            : null));
+        if (proposal == null) return view.sendStored(state, subscriber, due);
         ProposedFiles files = new ProposedFiles(proposal, state, reader, applications);
         Set<String> imported = files.listImports();
         if (!applications.containsAll(imported)) {
@@ -217,13 +219,14 @@ final class ApplicationFollower {
             return false;
         }
         Optional<SharedUpdate> update = view.afterProposal(files, subscriber);
-        if (update.isEmpty()) due.unaffected().run();
-        return update.isEmpty() || subscriber.send(new SubscriptionMessage.Directed(directive, update.get()));
+        if (update.isEmpty()) return subscriber.skip(due);
+        return subscriber.send(new SubscriptionMessage.Directed(due.directive(), update.get(), null));
     }
 
     void withdraw(Subscriber subscriber, long number) {
         lane.execute(() -> {
             subscriber.owed.remove(number);
+            subscriber.commits.remove(number);
             if (subscriber.owed.isEmpty()) owed.remove(subscriber);
         });
     }
@@ -311,7 +314,7 @@ final class ApplicationFollower {
         watch = started;
         box.fedBy(started);
         pendingFiles.clear();
-        for (View view : views.values()) view.sendChanges(state, state.names(), before);
+        for (View view : views.values()) view.sendChanges(state, state.names(), before, 0);
         directOwed();
         admit(batch, loaded.revision(), loaded.linearizable());
         admitArrived();
@@ -383,6 +386,7 @@ final class ApplicationFollower {
                 view.since(state, subscriber, subscriber.resumeAfter).ifPresent(subscriber::send);
                 return;
             }
+            subscriber.startRevision = state.revision();
             SharedUpdate complete = view.complete(state, subscriber);
             recent.add(state, subscriber, complete);
             subscriber.send(complete);
@@ -418,12 +422,12 @@ final class ApplicationFollower {
                 released.computeIfAbsent(address.file(), file -> new HashMap<>())
                         .put(address.release(), StoredRelease.decode(event.keyValue()));
         }
+        long lock = 0;
         Set<String> changed = new LinkedHashSet<>();
         List<ApplicationState.Entry> entries = new ArrayList<>();
         for (Event event : pointers) {
             Coordinate file = FileKeys.parse(event.keyValue().key()).file();
-            if (file.application().equals(application)) changed.add(file.file());
-            changed.addAll(state.importers());
+
             Optional<ApplicationState.Entry> entry = event.isDelete()
                     ? Optional.of(ApplicationState.Entry.deleted(file, event.revision()))
                     : entry(
@@ -435,8 +439,15 @@ final class ApplicationFollower {
                 reload();
                 return;
             }
-            entries.add(entry.get());
+            ApplicationState.Entry next = state.keepRevisionIfSame(entry.get());
+            entries.add(next);
+            if (next.revision() <= before) continue;
+            if (file.application().equals(application)) changed.add(file.file());
+            changed.addAll(state.importers());
+            lock = Math.max(lock, next.findLock());
         }
+        // The instances report on a locked release, so its update is not merged with others.
+        if (lock != 0) notifyViews();
         state.putAll(entries, memory.subscriptions(), catalog);
         if (!applications.containsAll(state.applications())) {
             reload();
@@ -446,6 +457,15 @@ final class ApplicationFollower {
         if (changed.isEmpty()) return;
         if (pendingFiles.isEmpty()) notifiedRevision = before;
         pendingFiles.addAll(changed);
+        if (lock == 0) {
+            notifyAfterPause();
+            return;
+        }
+        notifyViews(lock);
+        for (Subscriber each : subscribers) if (each.oweCommit(lock, state.revision())) owed.add(each);
+    }
+
+    private void notifyAfterPause() {
         if (pausing) return;
         long pause = Math.min(PAUSE_NANOS_MAX, subscribers.size() * PAUSE_NANOS_PER_SUBSCRIBER);
         long left = pause < PAUSE_NANOS_MIN ? 0 : lastRound + pause - System.nanoTime();
@@ -461,10 +481,14 @@ final class ApplicationFollower {
 
     /** Notifies each view of the changes since the last round. */
     private void notifyViews() {
+        notifyViews(0);
+    }
+
+    private void notifyViews(long lock) {
         if (pendingFiles.isEmpty()) return;
         Set<String> changed = Set.copyOf(pendingFiles);
         pendingFiles.clear();
-        for (View view : views.values()) view.sendChanges(state, changed, notifiedRevision);
+        for (View view : views.values()) view.sendChanges(state, changed, notifiedRevision, lock);
         lastRound = System.nanoTime();
     }
 

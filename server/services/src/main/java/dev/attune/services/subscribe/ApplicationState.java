@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,13 +61,20 @@ final class ApplicationState {
     /**
      * A file in one cluster.
      *
-     * @param revision when its pointer was last moved
+     * @param revision when the file last changed for an instance
      * @param pointer null when it is deleted
      * @param releases the releases that the pointer names, by number
      */
     record Entry(Coordinate file, long revision, @Nullable Pointer pointer, Map<Long, Loaded> releases) {
         static Entry deleted(Coordinate file, long revision) {
             return new Entry(file, revision, null, Map.of());
+        }
+
+        /** Returns the number of the write or rollout that has locked the file; 0 for none. */
+        long findLock() {
+            return pointer == null || pointer.hold() == null
+                    ? 0
+                    : pointer.hold().rollout();
         }
 
         /** Estimates the memory of this entry, without the parsed releases. */
@@ -123,9 +131,7 @@ final class ApplicationState {
      */
     void putAll(List<Entry> entries, MemoryPool share, Reservation held) {
         long added = 0;
-        for (Entry each : entries)
-            if (entry(new FileName(each.file.application(), each.file.file()), each.file.cluster()) == null)
-                added += each.estimateBytes();
+        for (Entry each : entries) if (entry(each.file) == null) added += each.estimateBytes();
         // A reservation that is alone in its share could otherwise grow without limit.
         if (added > 0 && entryBytes > share.limit()) throw share.refusal();
         if (added > 0) held.require(entryBytes + added);
@@ -165,7 +171,7 @@ final class ApplicationState {
 
     /** Returns a release that is in the state; otherwise null. */
     @Nullable Loaded release(Coordinate file, long number) {
-        Entry entry = entry(new FileName(file.application(), file.file()), file.cluster());
+        Entry entry = entry(file);
         return entry == null ? null : entry.releases.get(number);
     }
 
@@ -220,12 +226,41 @@ final class ApplicationState {
 
     /** Returns the releases that this instance would get instead of the stable ones after the rollout's switch. */
     CanarySelection selectionAfter(InstanceSpec instance, long rollout) {
+        return selectLocked(instance, rollout, RolloutLock::release);
+    }
+
+    /** Returns the releases that this instance would get instead of the stable ones after a rollback of the lock's holder. */
+    CanarySelection selectionBefore(InstanceSpec instance, long lock) {
+        return selectLocked(instance, lock, RolloutLock::former);
+    }
+
+    private CanarySelection selectLocked(InstanceSpec instance, long lock, ToLongFunction<RolloutLock> release) {
         Map<Coordinate, Long> chosen = new HashMap<>(selection(instance).releases());
         held.forEach((file, pointer) -> {
             RolloutLock hold = pointer.hold();
-            if (hold != null && hold.rollout() == rollout) chosen.put(file, pointer.releaseAfterSwitch(instance));
+            if (hold != null && hold.rollout() == lock)
+                chosen.put(file, pointer.findCanaryRelease(instance).orElse(release.applyAsLong(hold)));
         });
         return new CanarySelection(chosen);
+    }
+
+    /** Returns the revision at which the files with this lock last changed for an instance; 0 if no file has it. */
+    long findSwitchRevision(long lock) {
+        for (Coordinate file : held.keySet()) {
+            Entry entry = entry(file);
+            if (entry != null && entry.findLock() == lock) return entry.revision;
+        }
+        return 0;
+    }
+
+    /** Returns the entry of a pointer that has just moved. If it was only locked or unlocked, it keeps its revision, and causes no update. */
+    Entry keepRevisionIfSame(Entry next) {
+        Entry last = entry(next.file);
+        if (last == null || last.pointer == null) return next;
+        boolean same = next.pointer == null
+                ? last.pointer.isDeleted() && last.pointer.isSameForAll()
+                : next.pointer.servesSameAs(last.pointer);
+        return same ? new Entry(next.file, last.revision, next.pointer, next.releases) : next;
     }
 
     /** Returns the changes to the view from one selection to the other. */
@@ -348,6 +383,10 @@ final class ApplicationState {
             if (loaded != null) return loaded;
         }
         return null;
+    }
+
+    private @Nullable Entry entry(Coordinate file) {
+        return entry(new FileName(file.application(), file.file()), file.cluster());
     }
 
     private @Nullable Entry entry(FileName name, String cluster) {

@@ -4,10 +4,13 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Directive;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +46,13 @@ final class Subscriber implements SubscriptionService.Subscription {
     // One instance, so that the subscriber waits for memory only once.
     final Runnable wake = this::resume;
     // Lane only. Directives that it has not been sent yet, one of each rollout.
-    final Map<Long, OwedDirective> owed = new TreeMap<>();
+    final Map<Long, OwedDirective> owed = new LinkedHashMap<>();
+    // Lane only. For each write that it votes on, the directive that follows the commit.
+    final Map<Long, LongFunction<Directive>> commits = new HashMap<>();
+    // Lane only. The revision of its first update, if it started without earlier values.
+    long startRevision;
+    // Lane only. The lock whose releases alone made up its last update; 0 for none.
+    long lastLock;
 
     Subscriber(
             ViewKey key,
@@ -79,6 +88,27 @@ final class Subscriber implements SubscriptionService.Subscription {
         if (!behind) catchUp(update);
     }
 
+    /** Adds a directive to the unsent ones. */
+    void owe(OwedDirective due) {
+        long number = due.directive().rollout();
+        owed.merge(number, due, OwedDirective::later);
+        if (due.commit() != null) commits.put(number, due.commit());
+    }
+
+    /** Adds the directive that follows the commit of a write. Returns false if the subscriber did not vote on it, or has the directive. */
+    boolean oweCommit(long number, long revision) {
+        LongFunction<Directive> commit = commits.remove(number);
+        if (commit != null) owe(new OwedDirective(commit.apply(revision), null, null, null));
+        return commit != null;
+    }
+
+    /** Drops a directive whose release does not affect the subscriber. Returns true, like {@code send}, because it is done with. */
+    boolean skip(OwedDirective due) {
+        commits.remove(due.directive().rollout());
+        Objects.requireNonNull(due.unaffected()).run();
+        return true;
+    }
+
     /** Offers a directive. Returns true if the sink accepted it or the subscription is closed. */
     boolean send(SubscriptionMessage.Directed directed) {
         return closed || offer(directed);
@@ -87,6 +117,7 @@ final class Subscriber implements SubscriptionService.Subscription {
     /** Offers an update even if the subscriber is behind, and records whether the sink refused it. */
     void catchUp(SharedUpdate update) {
         if (closed) return;
+        lastLock = 0;
         behind = !offer(update);
         if (behind) refusedBytes = update.encodedBytes();
     }
@@ -123,13 +154,13 @@ final class Subscriber implements SubscriptionService.Subscription {
     }
 
     @Override
-    public void direct(Directive directive) {
-        follower.direct(this, new OwedDirective(directive));
+    public void direct(OwedDirective directive) {
+        follower.direct(this, directive);
     }
 
     @Override
-    public void propose(Directive directive, ProposedWrite proposal, Runnable unaffected) {
-        follower.direct(this, new OwedDirective(directive, proposal, unaffected));
+    public void published(long number, long revision) {
+        follower.published(this, number, revision);
     }
 
     @Override

@@ -95,10 +95,15 @@ public interface SubscriptionService {
          * Sends a directive after every update up to its revision. If several directives of one rollout are pending,
          * only that of the latest step is sent. Only for subscribers that understand directives.
          */
-        void direct(Directive directive);
+        default void direct(Directive directive) {
+            direct(new OwedDirective(directive, null, null, null));
+        }
 
-        /** Like {@link #direct}, for a vote on content that is not stored. If that changes nothing for the subscriber, runs {@code unaffected} instead. */
-        void propose(Directive directive, ProposedWrite proposal, Runnable unaffected);
+        /** Like {@link #direct(Directive)}, for a directive that depends on what its release changes for the subscriber. */
+        void direct(OwedDirective directive);
+
+        /** Reports that a proposed write was committed at this revision, in case the subscription has not seen its lock. */
+        void published(long number, long revision);
 
         /** Drops the directive with this rollout number, if it has not been sent yet. */
         void withdraw(long number);

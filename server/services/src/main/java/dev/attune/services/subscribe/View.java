@@ -2,6 +2,8 @@ package dev.attune.services.subscribe;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.ConfigUpdate;
+import dev.attune.model.rollout.Directive;
+import dev.attune.rollout.write.ReleaseEffect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -79,9 +81,34 @@ final class View {
         return slot == null ? null : slot.get();
     }
 
-    /** Returns the update that the rollout's switch would cause now. It has no files if nothing would change. */
-    SharedUpdate afterSwitch(ApplicationState state, Subscriber member, long rollout) {
-        Switch one = new Switch(state.selection(member.instance), state.selectionAfter(member.instance, rollout));
+    /** Sends a directive whose release is stored. Returns whether it is done with. */
+    boolean sendStored(ApplicationState state, Subscriber member, OwedDirective due) {
+        Directive directive = due.directive();
+        long lock = directive.rollout();
+        if (directive.kind().carriesUpdate()) {
+            Switch next = new Switch(state.selection(member.instance), state.selectionAfter(member.instance, lock));
+            return member.send(new SubscriptionMessage.Directed(directive, build(state, next), null));
+        }
+        if (due.unaffected() != null
+                && (member.startRevision >= state.findSwitchRevision(lock)
+                        || findEffect(state, member, lock).isEmpty())) return member.skip(due);
+        boolean ambiguous = directive.kind() == Directive.Kind.COMMIT
+                && member.lastLock != lock
+                && state.findSwitchRevision(lock) > 0;
+        return member.send(
+                new SubscriptionMessage.Directed(directive, null, ambiguous ? findEffect(state, member, lock) : null));
+    }
+
+    private ReleaseEffect findEffect(ApplicationState state, Subscriber member, long lock) {
+        CanarySelection now = state.selection(member.instance);
+        CanarySelection before = state.selectionBefore(member.instance, lock);
+        return new ReleaseEffect(
+                build(state, new Switch(now, before)).update(),
+                build(state, new Switch(before, now)).update());
+    }
+
+    /** Returns the update from one selection to another. It has no files if nothing would change. */
+    private SharedUpdate build(ApplicationState state, Switch one) {
         return cached(
                         one,
                         one.now.estimateBytes() + one.then.estimateBytes(),
@@ -115,17 +142,22 @@ final class View {
         return cached(from, from.selection.estimateBytes(), () -> state.since(key, from.selection, from.earlier));
     }
 
-    /** Sends each member its changes to these files after revision {@code earlier}. */
-    void sendChanges(ApplicationState state, Collection<String> names, long earlier) {
+    /**
+     * Sends each member its changes to these files after revision {@code earlier}.
+     *
+     * @param lock the lock under which all these changes were made; 0 for none
+     */
+    void sendChanges(ApplicationState state, Collection<String> names, long earlier, long lock) {
         // Members with equal selections share an update, which is dropped before the next one is built.
         Map<Integer, List<Subscriber>> groups = new LinkedHashMap<>();
         for (Subscriber member : members)
             groups.computeIfAbsent(state.selection(member.instance).hashCode(), hash -> new ArrayList<>())
                     .add(member);
-        groups.values().forEach(group -> sendChanges(group, state, names, earlier));
+        groups.values().forEach(group -> sendChanges(group, state, names, earlier, lock));
     }
 
-    private void sendChanges(List<Subscriber> group, ApplicationState state, Collection<String> names, long earlier) {
+    private void sendChanges(
+            List<Subscriber> group, ApplicationState state, Collection<String> names, long earlier, long lock) {
         Map<CanarySelection, Supplier<Optional<SharedUpdate>>> changes = new HashMap<>();
         for (Subscriber member : group) {
             // It gets the complete state when its sink accepts messages again.
@@ -134,7 +166,10 @@ final class View {
                             state.selection(member.instance),
                             each -> buildOnce(() -> state.changes(key, each, names, earlier)))
                     .get()
-                    .ifPresent(member::send));
+                    .ifPresent(update -> {
+                        member.send(update);
+                        member.lastLock = lock;
+                    }));
         }
     }
 

@@ -2,11 +2,14 @@ package dev.attune.services.votes;
 
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.RolloutLock;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
+import dev.attune.rollout.write.NodeTally;
+import dev.attune.services.instances.VoterPresence;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.subscribe.SubscriptionService;
@@ -17,16 +20,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The voting subscriptions of this node, and the rounds that are open among them. Thread-safe; never blocks. */
 public final class LocalVoters {
-    // Rounds share the directives of rollouts, whose numbers count from 1. All numbers fit a JSON double.
-    private static final long FIRST_NUMBER = 1L << 40;
-    private static final int NUMBERS_PER_MILLI = 2_048;
+
     // A round without requests for this long has lost its writer's node.
     private static final long ABANDONED_NANOS = TimeUnit.SECONDS.toNanos(15);
     // A broken connection must not let a write through unchecked. A crashed application must not delay its repair for
@@ -34,13 +34,12 @@ public final class LocalVoters {
     private static final long RECONNECTION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final MemoryPool memory;
-    private final Map<Long, VoteRound> byNumber = new ConcurrentHashMap<>();
+    private final Map<Long, VoteRound> rounds = new ConcurrentHashMap<>();
     // These are guarded by this. A round's lock is taken after it, never before.
     private final Map<InstanceScope, Set<Voter>> voters = new HashMap<>();
-    private final Map<String, VoteRound> rounds = new HashMap<>();
+
     // When each application lost its last voter.
     private final Map<InstanceScope, Long> lostNanos = new HashMap<>();
-    private long lastNumber = FIRST_NUMBER;
 
     public LocalVoters(MemoryPool memory) {
         this.memory = memory;
@@ -52,8 +51,9 @@ public final class LocalVoters {
     }
 
     /** Returns whether a voter of this scope is connected to this node, or is expected back. */
-    public synchronized boolean hasVoters(InstanceScope scope) {
-        return voters.containsKey(scope) || !listReconnecting(scope).isEmpty();
+    public synchronized VoterPresence findPresence(InstanceScope scope) {
+        if (voters.containsKey(scope)) return VoterPresence.CONNECTED;
+        return listReconnecting(scope).isEmpty() ? VoterPresence.NONE : VoterPresence.RECONNECTING;
     }
 
     /** Responds to the request of another node. */
@@ -65,19 +65,18 @@ public final class LocalVoters {
     public synchronized void expire() {
         long now = System.nanoTime();
         lostNanos.values().removeIf(since -> now - since > RECONNECTION_NANOS);
-        for (Map.Entry<String, VoteRound> each : Map.copyOf(rounds).entrySet())
+        for (Map.Entry<Long, VoteRound> each : Map.copyOf(rounds).entrySet())
             if (now - each.getValue().requestedNanos() > ABANDONED_NANOS) close(each.getKey(), true);
     }
 
     CompletableFuture<NodeTally> handle(RoundRequest request) {
         RoundRequest.Header header = request.header();
         boolean aborts = header.step() == RoundRequest.Step.ABORT;
-        if (aborts || header.step() == RoundRequest.Step.END) close(header.round(), aborts);
+        if (aborts || header.step() == RoundRequest.Step.END) close(RoundRequest.toNumber(header.round()), aborts);
         VoteRound round = findOrOpen(request);
         if (round == null) return CompletableFuture.completedFuture(NodeTally.UNKNOWN);
         if (header.step() == RoundRequest.Step.COMMIT) round.commit(header.revision());
-        Set<String> reconnecting = listReconnecting(header.scope());
-        return round.awaitResponses(header.seenVersion()).thenApply(tally -> tally.withReconnecting(reconnecting));
+        return round.awaitResponses(header.seenVersion(), listReconnecting(header.scope()));
     }
 
     private synchronized Set<String> listReconnecting(InstanceScope scope) {
@@ -89,27 +88,22 @@ public final class LocalVoters {
     }
 
     private synchronized @Nullable VoteRound findOrOpen(RoundRequest request) {
-        VoteRound round = rounds.get(request.header().round());
+        long number = RoundRequest.toNumber(request.header().round());
+        VoteRound round = rounds.get(number);
         ProposedWrite proposal = request.proposal();
         if (round != null || proposal == null) return round;
-        // An instance can move to another node, which must not reuse a number that the instance remembers.
-        long earliest = System.currentTimeMillis() * NUMBERS_PER_MILLI;
-        lastNumber =
-                Math.max(lastNumber + 1, earliest + ThreadLocalRandom.current().nextInt(NUMBERS_PER_MILLI));
+
         Reservation held = memory.reservation();
         held.resize(proposal.measure());
-        round = new VoteRound(lastNumber, request.header(), proposal, held);
-        rounds.put(request.header().round(), round);
-        byNumber.put(lastNumber, round);
+        round = new VoteRound(request.header(), proposal, held);
+        rounds.put(number, round);
         voters.getOrDefault(request.header().scope(), Set.of()).forEach(round::requestVote);
         return round;
     }
 
-    private synchronized void close(String id, boolean abort) {
-        VoteRound round = rounds.remove(id);
-        if (round == null) return;
-        byNumber.remove(round.number());
-        round.close(abort);
+    private synchronized void close(long number, boolean abort) {
+        VoteRound round = rounds.remove(number);
+        if (round != null) round.close(abort);
     }
 
     private synchronized void add(Voter voter) {
@@ -120,16 +114,16 @@ public final class LocalVoters {
     }
 
     private synchronized void remove(Voter voter) {
-        voter.connected = false;
+
         for (InstanceScope each : listScopes(voter))
             voters.computeIfPresent(each, (scope, all) -> all.remove(voter) && all.isEmpty() ? null : all);
         if (!voters.containsKey(voter.scope)) lostNanos.put(voter.scope, System.nanoTime());
-        rounds.values().forEach(round -> round.disconnected(voter));
+        rounds.values().forEach(round -> round.record(votes -> votes.disconnected(voter)));
     }
 
     private synchronized void forget(Voter voter) {
         lostNanos.remove(voter.scope);
-        rounds.values().forEach(round -> round.drop(voter));
+        rounds.values().forEach(round -> round.record(votes -> votes.drop(voter)));
     }
 
     private static List<InstanceScope> listScopes(Voter voter) {
@@ -162,9 +156,9 @@ public final class LocalVoters {
     private record SharedSeat(LocalVoters local, Voter voter, Voters.Seat inRollouts) implements Voters.Seat {
         @Override
         public boolean offer(Answer answer) {
-            if (answer.rollout() < FIRST_NUMBER) return inRollouts.offer(answer);
-            VoteRound round = local.byNumber.get(answer.rollout());
-            if (round != null) round.answered(voter, answer);
+            if (answer.rollout() < RolloutLock.FIRST_WRITE) return inRollouts.offer(answer);
+            VoteRound round = local.rounds.get(answer.rollout());
+            if (round != null) round.record(votes -> votes.answered(voter, answer));
             return true;
         }
 

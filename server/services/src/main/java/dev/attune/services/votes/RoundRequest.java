@@ -2,11 +2,13 @@ package dev.attune.services.votes;
 
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.RolloutLock;
 import dev.attune.model.Bytes;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.services.subscribe.ProposedWrite;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,12 @@ record RoundRequest(Header header, @Nullable ProposedWrite proposal) {
      * @param revision the instances get every update up to this revision first
      * @param seenVersion the version of the node's last tally in this step; 0 for none
      */
-    record Header(
-            String round, Step step, InstanceScope scope, long revision, RestartScope restarts, long seenVersion) {}
+    record Header(UUID round, Step step, InstanceScope scope, long revision, RestartScope restarts, long seenVersion) {}
+
+    /** Returns the number of a round's write, which takes the place of a rollout's number in locks and directives. It fits a JSON double. */
+    static long toNumber(UUID round) {
+        return RolloutLock.FIRST_WRITE + Math.floorMod(round.getLeastSignificantBits(), 1L << 52);
+    }
 
     Bytes encode() {
         Encoder out = new Encoder().bytes(Records.write(header)).bool(proposal != null);

@@ -4,50 +4,38 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
+import dev.attune.model.rollout.RestartScope;
+import dev.attune.rollout.write.NodeTally;
+import dev.attune.rollout.write.NodeVotes;
+import dev.attune.services.subscribe.OwedDirective;
 import dev.attune.services.subscribe.ProposedWrite;
-import dev.attune.services.votes.Response.State;
 import dev.attune.services.votes.RoundRequest.Step;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
-/** The vote on one write among the instances of this node, and then their reports. Thread-safe; never blocks. */
+/** Sends the directives of one write to the instances of this node, and feeds their responses to a {@link NodeVotes}. Thread-safe; never blocks. */
 final class VoteRound {
     private static final long NEWS_MILLIS = 250;
-    private static final long VOTE_STEP = 1;
-    private static final long LAST_STEP = 2;
 
-    private final long number;
     private final InstanceScope scope;
+    private final Directive vote;
     private final ProposedWrite proposal;
     private final Reservation memory;
-    private final Map<Voter, Response> responses = new LinkedHashMap<>();
-    private final List<String> joined = new ArrayList<>();
-    private Directive directive;
-    private int awaited;
-    private boolean interrupted;
-    private long version = 1;
+    private final NodeVotes<Voter> votes = new NodeVotes<>();
+    private boolean reportsRequested;
+    private long seenVersion;
     private CompletableFuture<Boolean> news = new CompletableFuture<>();
     private volatile long requestedNanos = System.nanoTime();
 
-    /** @param number takes the place of a rollout's number in the directives */
-    VoteRound(long number, RoundRequest.Header first, ProposedWrite proposal, Reservation memory) {
-        this.number = number;
+    VoteRound(RoundRequest.Header first, ProposedWrite proposal, Reservation memory) {
         this.scope = first.scope();
         this.proposal = proposal;
         this.memory = memory;
         Directive.Kind kind = first.step() == Step.DRY_RUN ? Directive.Kind.DRY_RUN : Directive.Kind.PREPARE;
-        directive = new Directive(kind, number, VOTE_STEP, first.revision(), first.restarts());
-    }
-
-    long number() {
-        return number;
+        vote = new Directive(
+                kind, RoundRequest.toNumber(first.round()), NodeVotes.VOTE_STEP, first.revision(), first.restarts());
     }
 
     /** Returns the time of the last request from the writer's node. */
@@ -55,121 +43,76 @@ final class VoteRound {
         return requestedNanos;
     }
 
-    /** Asks a voter that has connected during the vote. It replaces an earlier connection of the same instance. */
+    /** Asks a voter that has connected during the vote. */
     synchronized void join(Voter voter) {
-        if (directive.step() != VOTE_STEP || !scope.includes(voter.scope)) return;
-        responses
-                .values()
-                .removeIf(
-                        each -> each.state() == State.SILENT && each.instance().equals(voter.name));
-        joined.add(voter.name);
+        if (votes.isPublished() || !scope.includes(voter.scope)) return;
+        votes.joined(voter.instance);
         requestVote(voter);
     }
 
     synchronized void requestVote(Voter voter) {
-        Response asked = new Response(voter.scope.application(), voter.name, State.AWAITED, "");
-        if (directive.kind() == Directive.Kind.DRY_RUN && !voter.knowsDryRuns) {
-            record(voter, asked.with(State.ABSTAINED, "its client has no dry runs"));
+        votes.asked(voter, voter.instance);
+        if (vote.kind() == Directive.Kind.DRY_RUN && !voter.knowsDryRuns) {
+            record(each -> each.answered(voter, Answer.abstain(vote, "its client has no dry runs")));
             return;
         }
-        record(voter, asked);
-        voter.subscription.propose(restrict(directive, voter.knowsRestarts), proposal, () -> drop(voter));
+        voter.subscription.direct(new OwedDirective(
+                createDirective(vote.kind(), NodeVotes.VOTE_STEP, vote.revision(), voter.knowsRestarts),
+                proposal,
+                () -> record(each -> each.drop(voter)),
+                revision -> requestReport(voter, revision)));
     }
 
-    /** Requests the reports. Only voters that accepted are waited for, and only they can wait for a turn to restart. */
+    /** Requests the reports that the subscriptions have not requested yet, when they saw the commit. */
     synchronized void commit(long revision) {
-        if (directive.step() == LAST_STEP) return;
-        directive = new Directive(Directive.Kind.COMMIT, number, LAST_STEP, revision, directive.restarts());
-        // An earlier request must not get a tally of both steps.
-        news = new CompletableFuture<>();
-        Map.copyOf(responses).forEach((voter, vote) -> {
-            boolean accepted = vote.state() == State.AGREED && voter.connected;
-            if (accepted) record(voter, vote.with(State.AWAITED, ""));
-            else if (vote.state() == State.AGREED || vote.state() == State.AWAITED)
-                record(voter, vote.with(State.SILENT, ""));
-            voter.subscription.direct(restrict(directive, accepted && voter.knowsRestarts));
-        });
+        if (reportsRequested) return;
+        reportsRequested = true;
+        votes.published();
+        for (Voter each : votes.listVoters()) each.subscription.published(vote.rollout(), revision);
     }
 
-    synchronized void answered(Voter voter, Answer answer) {
-        Response last = responses.get(voter);
-        if (last == null || !last.state().hasNotResponded()) return;
-        // A vote that arrives after the commit still counts if it is a rejection.
-        boolean current = answer.step() == directive.step() && directive.kind().takes(answer.kind());
-        if (current || answer.kind() == Answer.Kind.REJECTED) record(voter, last.with(answer));
+    /** Only a voter that is waited for can wait for a turn to restart. */
+    private synchronized Directive requestReport(Voter voter, long revision) {
+        votes.published();
+        return createDirective(
+                Directive.Kind.COMMIT, NodeVotes.LAST_STEP, revision, voter.knowsRestarts && votes.awaits(voter));
     }
 
-    /** Notes that a voter has lost its connection. A vote that it gave stays. */
-    synchronized void disconnected(Voter voter) {
-        Response last = responses.get(voter);
-        if (last != null && last.state() == State.AWAITED) record(voter, last.with(State.SILENT, ""));
+    /** Passes an event to the votes. */
+    synchronized void record(Consumer<NodeVotes<Voter>> event) {
+        event.accept(votes);
+        if (votes.hasNews(seenVersion)) news.complete(true);
     }
 
-    /** Forgets a voter that the write does not affect, or that has stopped in an orderly way. An objection stays. */
-    synchronized void drop(Voter voter) {
-        Response last = responses.get(voter);
-        if (last != null && !last.state().objects()) record(voter, null);
-    }
-
-    /** Completes when every awaited voter has responded since that version or one objects, or else after a short time. */
-    CompletableFuture<NodeTally> awaitResponses(long seenVersion) {
+    /** Completes when there is news since that version, or else after a short time. */
+    synchronized CompletableFuture<NodeTally> awaitResponses(long version, Set<String> reconnecting) {
         requestedNanos = System.nanoTime();
-        synchronized (this) {
-            if (version > seenVersion && isSettled()) return CompletableFuture.completedFuture(tally());
-            news = new CompletableFuture<>();
-            return news.completeOnTimeout(false, NEWS_MILLIS, TimeUnit.MILLISECONDS)
-                    .thenApply(settled -> tally());
-        }
+        seenVersion = version;
+        if (votes.hasNews(version)) return CompletableFuture.completedFuture(toTally(reconnecting));
+        news = new CompletableFuture<>();
+        return news.completeOnTimeout(false, NEWS_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApply(settled -> toTally(reconnecting));
     }
 
-    /**
-     * @param abort whether to notify the voters that the write will not come
-     */
+    /** @param abort whether to notify the voters that the write will not come */
     synchronized void close(boolean abort) {
-        boolean prepared = abort && directive.kind() == Directive.Kind.PREPARE;
-        for (Voter voter : responses.keySet()) {
+        boolean prepared = abort && vote.kind() == Directive.Kind.PREPARE && !votes.isPublished();
+        for (Voter voter : votes.listVoters()) {
             if (prepared)
-                voter.subscription.direct(new Directive(Directive.Kind.ABORT, number, LAST_STEP, directive.revision()));
+                voter.subscription.direct(
+                        createDirective(Directive.Kind.ABORT, NodeVotes.LAST_STEP, vote.revision(), false));
             // Directives must not pile up for an instance that is frozen.
-            voter.subscription.withdraw(number);
+            voter.subscription.withdraw(vote.rollout());
         }
-        responses.clear();
         proposal.evict();
         memory.close();
     }
 
-    private static Directive restrict(Directive full, boolean mayRestart) {
-        return mayRestart ? full : new Directive(full.kind(), full.rollout(), full.step(), full.revision());
+    private Directive createDirective(Directive.Kind kind, long step, long revision, boolean mayRestart) {
+        return new Directive(kind, vote.rollout(), step, revision, mayRestart ? vote.restarts() : RestartScope.NONE);
     }
 
-    private void record(Voter voter, @Nullable Response next) {
-        Response last = next == null ? responses.remove(voter) : responses.put(voter, next);
-        if (last != null && last.state() == State.AWAITED) awaited--;
-        if (next != null && next.state() == State.AWAITED) awaited++;
-        interrupted |= next != null && (next.state().objects() || next.state() == State.RESTART_NEEDED);
-        version++;
-        if (isSettled()) news.complete(true);
-    }
-
-    private boolean isSettled() {
-        return awaited == 0 || interrupted;
-    }
-
-    private synchronized NodeTally tally() {
-        Map<String, Integer> agreed = new HashMap<>();
-        List<Response> others = new ArrayList<>();
-        int inactive = 0;
-        String example = "";
-        for (Response each : responses.values()) {
-            if (each.state() != State.AGREED) {
-                others.add(each);
-                continue;
-            }
-            agreed.merge(each.application(), 1, Integer::sum);
-            if (each.reason().isEmpty()) continue;
-            inactive++;
-            example = each.reason();
-        }
-        return new NodeTally(version, agreed, others, List.copyOf(joined), inactive, example, Set.of());
+    private synchronized NodeTally toTally(Set<String> reconnecting) {
+        return votes.toTally(reconnecting);
     }
 }

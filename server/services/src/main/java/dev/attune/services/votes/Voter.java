@@ -8,11 +8,10 @@ import dev.attune.services.subscribe.SubscriptionService;
 /** A subscription of this node that votes. Compared by identity, because several processes can use one instance id. */
 final class Voter {
     final InstanceScope scope;
-    final String name;
+    final InstanceRef instance;
     final SubscriptionService.Subscription subscription;
     final boolean knowsRestarts;
     final boolean knowsDryRuns;
-    volatile boolean connected = true;
 
     Voter(
             InstanceSpec spec,
@@ -20,7 +19,7 @@ final class Voter {
             boolean knowsRestarts,
             boolean knowsDryRuns) {
         this.scope = new InstanceScope(spec.environment(), spec.application());
-        this.name = new InstanceRef(spec.application(), spec.id()).toString();
+        this.instance = new InstanceRef(spec.application(), spec.id());
         this.subscription = subscription;
         this.knowsRestarts = knowsRestarts;
         this.knowsDryRuns = knowsDryRuns;

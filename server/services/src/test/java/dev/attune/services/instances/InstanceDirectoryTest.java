@@ -73,6 +73,7 @@ final class InstanceDirectoryTest {
     private final InstanceService service = new InstanceService(
             first.directory, FileServices.create(store, Clock.systemUTC()).reader());
     private volatile boolean olderMember;
+    private VoterPresence presence = VoterPresence.NONE;
 
     @AfterEach
     void close() {
@@ -346,7 +347,7 @@ final class InstanceDirectoryTest {
 
     @Test
     void instanceThatLeavesBeforeAnyWrite_leavesNothingInTheQueue() {
-        InstanceWriteQueue queue = new InstanceWriteQueue(first.directory.local(), now::get);
+        InstanceWriteQueue queue = new InstanceWriteQueue(first.directory.local(), any -> presence, now::get);
         first.directory.local().addListener(queue);
         InstanceRegistry.Entry only = first.connect("a", 1).get(0);
         report(only, 1, false);
@@ -354,7 +355,7 @@ final class InstanceDirectoryTest {
         only.left();
 
         assertThat(queue.isEmpty()).isTrue();
-        assertThat(queue.deleteSummaries()).isEmpty();
+        assertThat(queue.withdrawSummaries(1)).isEmpty();
     }
 
     private static void rejectManyFiles(InstanceRegistry.Entry instance, long release) {
@@ -400,7 +401,8 @@ final class InstanceDirectoryTest {
             this.name = name;
             Instances local = new Instances(name, Clock.systemUTC(), new MemoryBudget(budget::get));
             directory = new InstanceDirectory(local, this, keyspace, Runnable::run, MemoryBudget.ofHeap());
-            announcer = new InstanceAnnouncer(local, keyspace, new OneLease(), name.equals("r1"), now::get);
+            announcer = new InstanceAnnouncer(
+                    local, any -> presence, keyspace, new OneLease(), name.equals("r1"), now::get);
             nodes.put(name, this);
         }
 

@@ -172,7 +172,11 @@ final class FilePreparer {
         boolean sameFormat = stored.current
                 .filter(each -> each.formatOf(file.file()) == format)
                 .isPresent();
-        if (sameFormat && given.equals(current)) return result.apply(DriftState.SAME, given);
+        // A current release whose instances have not confirmed it can still be rolled back.
+        DriftState same = stored.rollout.filter(lock -> lock.release() == base).isPresent()
+                ? DriftState.RELEASING
+                : DriftState.SAME;
+        if (sameFormat && given.equals(current)) return result.apply(same, given);
         SecretTransfer transfer = from.equals(file.environment())
                 ? new SecretTransfer(given, Map.of(), List.of())
                 : SecretTransfer.plan(
@@ -187,7 +191,7 @@ final class FilePreparer {
         Optional<StoredRelease> incoming =
                 readRelease(file, stored.rollout.map(RolloutLock::release).orElse(0L));
         Bytes content = sameFormat ? tuning.preview(file, declared, level) : declared;
-        if (sameFormat && content.equals(current)) return result.apply(DriftState.SAME, content);
+        if (sameFormat && content.equals(current)) return result.apply(same, content);
         if (incoming.map(each -> each.release().text())
                 .filter(text -> matcher.reuse(content, text).equals(text))
                 .isPresent()) return result.apply(DriftState.RELEASING, content);

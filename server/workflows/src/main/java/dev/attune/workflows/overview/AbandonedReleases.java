@@ -29,8 +29,9 @@ public final class AbandonedReleases {
             InstanceScope scope = InstanceScope.parse(each.key());
             StoredRejection stored = StoredRejection.decode(each.value());
             if (caller.rights().allows(Verb.READ, environment, scope.application(), stored.file())
-                    && store.range(InstanceSummary.range(scope), ReadLevel.STALE)
-                            .isEmpty()
+                    && store.range(InstanceSummary.range(scope), ReadLevel.STALE).stream()
+                            .allMatch(summary ->
+                                    InstanceSummary.decode(summary.value()).instances() == 0)
                     && isCurrent(scope, stored))
                 found.add(new Rejection(scope.application(), stored.file(), stored.release(), 0, stored.reason()));
         }

@@ -207,7 +207,7 @@ public final class CanaryCommands {
         @Option(
                 names = "--force",
                 description =
-                        "Release the canary content even if an instance rejects it, or it overwrites a newer release of the file.")
+                        "Release the canary content without a vote, even if an instance rejects it, or it overwrites a newer release of the file.")
         boolean force;
 
         @Option(
@@ -232,7 +232,13 @@ public final class CanaryCommands {
                     .flag("force", force)
                     .queryUnlessEmpty("message", message.text());
             JsonNode done = context.client().call(ApiRequest.of("POST", path));
-            context.answer(done, () -> "all instances get the content of rule " + rule);
+            context.answer(
+                    done,
+                    () -> "all instances get the content of rule " + rule
+                            + context.client()
+                                    .delivery()
+                                    .map(applied -> "; " + applied)
+                                    .orElse(""));
             return 0;
         }
     }

@@ -66,8 +66,7 @@ public record AppView(
     /** Returns the rollout that locks a file; 0 for none. */
     public long lockedBy(Coordinate file) {
         Pointer pointer = pointers.get(file.toString());
-        RolloutLock lock = pointer == null ? null : pointer.hold();
-        return lock == null ? 0 : lock.rollout();
+        return pointer == null ? 0 : pointer.findRollout();
     }
 
     /** Returns the instances that have the release of a rollout which has not reached all instances yet. */

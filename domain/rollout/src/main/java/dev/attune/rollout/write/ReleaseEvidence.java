@@ -1,0 +1,141 @@
+package dev.attune.rollout.write;
+
+import dev.attune.model.config.ConfigUpdate;
+import dev.attune.model.config.FileContent;
+import dev.attune.model.config.KeyReport;
+import dev.attune.model.config.KeyStatus;
+import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.Directive;
+import dev.attune.model.session.ClientFrame.FileState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that an instance's report is about the release that it was asked about. One for each subscription. Not thread-safe.
+ *
+ * <p>A client responds to {@code COMMIT} with the result of its latest update. So a node sends that directive right after the update with
+ * its release. Where it cannot, as after a reconnection, the response only shows that the instance has processed the release. The result
+ * then comes from the status of the release's files, which the client sends up to a moment later.
+ */
+public final class ReleaseEvidence {
+    /** A client sends a changed status within this time. If none follows a response, the last one is current. */
+    public static final long STATUS_MILLIS = 2_000;
+
+    // An instance that never responds must not fill the memory.
+    private static final int QUESTIONS_MAX = 64;
+
+    private final Function<String, Optional<FileState>> status;
+    private final Map<Long, Question> questions = new LinkedHashMap<>();
+
+    /** @param answer null until the instance has responded */
+    private record Question(Directive directive, ReleaseEffect effect, @Nullable Answer answer) {}
+
+    /** @param status returns what the instance has last reported of a file */
+    public ReleaseEvidence(Function<String, Optional<FileState>> status) {
+        this.status = status;
+    }
+
+    /**
+     * Records a directive before it is sent.
+     *
+     * @param effect null unless it is a {@code COMMIT} that does not directly follow the update with its release
+     */
+    public void asked(Directive directive, @Nullable ReleaseEffect effect) {
+        questions.remove(directive.rollout());
+        if (effect == null) return;
+        if (questions.size() == QUESTIONS_MAX)
+            questions.remove(questions.keySet().iterator().next());
+        questions.put(directive.rollout(), new Question(directive, effect, null));
+    }
+
+    /** Returns the response that counts. If that needs a newer status, returns nothing: call {@link #settle} after {@link #STATUS_MILLIS}. */
+    public Optional<Answer> answered(Answer answer) {
+        Question asked = questions.get(answer.rollout());
+        if (asked == null || asked.directive.step() != answer.step()) return Optional.of(answer);
+        if (answer.kind() == Answer.Kind.RESTART_NEEDED
+                || answer.findAbstention().isPresent()) {
+            questions.remove(answer.rollout());
+            return Optional.of(answer);
+        }
+        questions.put(answer.rollout(), new Question(asked.directive, asked.effect, answer));
+        return isReported(asked.effect.after()) ? settle(answer.rollout()) : Optional.empty();
+    }
+
+    /** Returns the responses that have waited for the status which has just arrived. */
+    public List<Answer> reported() {
+        return List.copyOf(questions.keySet()).stream()
+                .flatMap(each -> settle(each).stream())
+                .toList();
+    }
+
+    /** Returns the waiting response to a directive of this rollout, according to the last status. */
+    public Optional<Answer> settle(long rollout) {
+        Question asked = questions.get(rollout);
+        if (asked == null || asked.answer == null) return Optional.empty();
+        questions.remove(rollout);
+        return Optional.of(judge(asked.directive, asked.effect, asked.answer));
+    }
+
+    /** A status names only the file's own release, so it does not show whether it includes a deletion or the release of an import. */
+    private boolean isReported(ConfigUpdate update) {
+        return update.removed().isEmpty()
+                && update.files().stream()
+                        .allMatch(file -> !hasImports(file)
+                                && status.apply(file.file())
+                                        .filter(state -> state.release() == file.release())
+                                        .isPresent());
+    }
+
+    private Answer judge(Directive directive, ReleaseEffect effect, Answer said) {
+        List<KeyStatus> changed = new ArrayList<>();
+        for (FileContent file : effect.after().files()) {
+            FileState state = status.apply(file.file())
+                    .filter(each -> hasImports(file) || each.release() == file.release())
+                    .orElse(null);
+            // A client without key statuses has only its response.
+            if (state == null || state.keys() == null) return said;
+            Optional<KeyStatus> failure = findFailure(effect, file, state.keys());
+            if (failure.isPresent())
+                return Answer.to(
+                        directive,
+                        Answer.Kind.FAILED,
+                        failure.get().key() + ": " + failure.get().detail());
+            if (!state.applied() && state.keys().changed().stream().noneMatch(ReleaseEvidence::hasFailed))
+                return Answer.to(directive, Answer.Kind.REJECTED, state.reason());
+            changed.addAll(state.keys().changed());
+        }
+        for (String file : effect.after().removed()) {
+            Optional<FileState> kept = status.apply(file).filter(each -> !each.applied());
+            if (kept.isPresent())
+                return Answer.to(directive, Answer.Kind.FAILED, kept.get().reason());
+        }
+        return Answer.to(directive, Answer.Kind.APPLIED, Answer.describeInactive(changed));
+    }
+
+    /** A file with imports has one status for the writes to all its layers, so the failed key shows whose failure it is. */
+    private static Optional<KeyStatus> findFailure(ReleaseEffect effect, FileContent file, KeyReport keys) {
+        for (KeyStatus each : keys.all()) {
+            if (!hasFailed(each)) continue;
+            boolean ofOtherLayer = hasImports(file)
+                    && ReleaseEffect.findValue(file, each.key())
+                            .filter(value -> !value.contains("${"))
+                            .isPresent();
+            if (effect.changes(file, each.key())
+                    || (!ofOtherLayer && keys.changed().contains(each))) return Optional.of(each);
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasFailed(KeyStatus key) {
+        return key.effect() == KeyStatus.Effect.FAILED;
+    }
+
+    private static boolean hasImports(FileContent file) {
+        return file.layers().size() > 1;
+    }
+}

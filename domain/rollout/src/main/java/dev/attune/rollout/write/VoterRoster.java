@@ -1,0 +1,13 @@
+package dev.attune.rollout.write;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the store says about the voters of a write. Each node announces its own, a moment after they have connected.
+ *
+ * @param nodes the other nodes to ask, each with the applications that it has announced
+ * @param applications the announced applications, also those of this node, of its process before a restart, and of a node that has just
+ *     stopped. One of them without a connected voter is reconnecting
+ */
+public record VoterRoster(Map<String, Set<String>> nodes, Set<String> applications) {}

@@ -1,0 +1,156 @@
+package dev.attune.rollout.write;
+
+import dev.attune.rollout.rules.FleetRules;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.Response;
+import dev.attune.rollout.rules.Response.State;
+import dev.attune.rollout.write.WriteVerdict.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine that decides one checked write on the writer's node. The host keeps a request open to each of {@link #listNodes}, and
+ * calls {@link #decide} after every response and periodically. Times are on one monotonic clock. Not thread-safe.
+ */
+public final class WriteDecision {
+    /** The name of the writer's own node. */
+    public static final String THIS_NODE = "";
+
+    // How long to wait for a node that has announced no instance. One may have just connected to it.
+    private static final long UNANNOUNCED_MILLIS = 500;
+
+    private final WriteTimeouts timeouts;
+    private final long startMillis;
+    private final Map<String, NodeTally> tallies = new TreeMap<>();
+    // The nodes to ask, each with the applications whose instances are expected there.
+    private final Map<String, Set<String>> expected = new TreeMap<>();
+    private final Map<String, Long> firstVoteMillis = new TreeMap<>();
+    private Set<String> announced = Set.of();
+    // Null until the write is published.
+    private @Nullable Set<String> voted;
+    private long openAtMillis;
+
+    public WriteDecision(WriteTimeouts timeouts, long nowMillis) {
+        this.timeouts = timeouts;
+        this.startMillis = nowMillis;
+    }
+
+    /** Records the roster. Call it first, and again while the vote lasts: the instances of a node that has failed connect to the others. */
+    public void listed(VoterRoster roster) {
+        announced = roster.applications();
+        expected.clear();
+        expected.putAll(roster.nodes());
+        expected.put(THIS_NODE, Set.of());
+        tallies.keySet().forEach(node -> expected.putIfAbsent(node, Set.of()));
+    }
+
+    /** Records a node's response to a request of the present step. */
+    public void tallied(String node, NodeTally tally) {
+        if (tally.version() > 0) tallies.put(node, tally);
+    }
+
+    /**
+     * Records that the write was committed after the verdict {@code PUBLISH}. The nodes are asked for the reports from now on.
+     *
+     * @param untilMillis the time at which an undecided write is handed over
+     */
+    public void published(long untilMillis) {
+        voted = sum().agreed().keySet();
+        openAtMillis = untilMillis;
+        expected.clear();
+        tallies.forEach((node, votes) -> expected.put(node, votes.agreed().keySet()));
+        tallies.replaceAll((node, votes) -> votes.beforeReports());
+    }
+
+    public List<String> listNodes() {
+        return List.copyOf(expected.keySet());
+    }
+
+    /** Returns the version of a node's last tally in the present step; 0 for none. */
+    public long findVersion(String node) {
+        return tallies.getOrDefault(node, NodeTally.UNKNOWN).version();
+    }
+
+    /** Returns the next step; empty while the write waits. */
+    public Optional<WriteVerdict> decide(long nowMillis) {
+        FleetTally tally = sum();
+        Optional<String> objection = tally.findObjection();
+        if (objection.isPresent())
+            return conclude(voted == null ? Kind.REFUSE : Kind.ROLL_BACK, objection.get(), tally);
+        return voted == null ? judgeVotes(tally, nowMillis) : judgeReports(tally, voted, nowMillis);
+    }
+
+    private Optional<WriteVerdict> judgeVotes(FleetTally votes, long nowMillis) {
+        votes.agreed().keySet().forEach(each -> firstVoteMillis.putIfAbsent(each, nowMillis));
+        long waited = nowMillis - startMillis;
+        if (!tallies.containsKey(THIS_NODE)
+                || (waited < UNANNOUNCED_MILLIS && !tallies.keySet().containsAll(expected.keySet())))
+            return Optional.empty();
+
+        Set<String> silent = FleetRules.listUnvoted(votes, State::hasNotResponded);
+        Set<String> reconnecting = listReconnecting(votes);
+        boolean awaitsFirst = !silent.isEmpty() || (!reconnecting.isEmpty() && waited < FleetRules.RECONNECTION_MILLIS);
+        boolean awaitsOthers = votes.listApplications(State.AWAITED::equals).stream()
+                .map(firstVoteMillis::get)
+                .anyMatch(since -> since != null && nowMillis - since < timeouts.otherVotesMillis());
+        if (awaitsOthers || (awaitsFirst && waited < timeouts.firstVoteMillis())) return Optional.empty();
+
+        if (!silent.isEmpty() && timeouts.silenceRefuses())
+            return conclude(
+                    Kind.REFUSE,
+                    "no instance voted in time; "
+                            + votes.describeSilence(silent::contains).orElseThrow()
+                            + ". To publish without a vote, use --strategy immediate.",
+                    votes);
+        return conclude(Kind.PUBLISH, describeUnchecked(votes, reconnecting), votes);
+    }
+
+    private static String describeUnchecked(FleetTally votes, Set<String> reconnecting) {
+        Set<String> unchecked = FleetRules.listUnvoted(votes, any -> true);
+        unchecked.addAll(reconnecting);
+        if (unchecked.isEmpty()) return "";
+        return "no instance" + (votes.countAgreed() == 0 ? "" : " of " + String.join(", ", unchecked))
+                + " has checked the release";
+    }
+
+    /** Only a rollout can ask an instance that has reconnected, or restart one. */
+    private Optional<WriteVerdict> judgeReports(FleetTally reports, Set<String> applications, long nowMillis) {
+        if (reports.has(State.RESTART_NEEDED)) return conclude(Kind.HAND_OVER, "", reports);
+        if (reports.has(State.AWAITED))
+            return nowMillis < openAtMillis ? Optional.empty() : conclude(Kind.HAND_OVER, "", reports);
+        return conclude(
+                FleetRules.listUnconfirmed(reports, applications).isEmpty() ? Kind.RELEASE : Kind.HAND_OVER,
+                "",
+                reports);
+    }
+
+    /** Returns the applications that have no connected voter, but had one moments ago that did not stop on purpose. */
+    private Set<String> listReconnecting(FleetTally votes) {
+        Set<String> applications = new TreeSet<>(announced);
+        tallies.values().forEach(each -> applications.addAll(each.reconnecting()));
+        tallies.values().forEach(each -> applications.removeAll(each.unaffected()));
+        applications.removeAll(votes.agreed().keySet());
+        applications.removeAll(votes.listApplications(any -> true));
+        return applications;
+    }
+
+    private FleetTally sum() {
+        List<Response> unresponsive = new ArrayList<>();
+        expected.forEach((node, applications) -> {
+            if (findVersion(node) > 0) return;
+            for (String each : applications)
+                unresponsive.add(new Response(each, "the instances on node " + node, State.AWAITED, ""));
+        });
+        return NodeTally.sum(tallies.values(), unresponsive);
+    }
+
+    private static Optional<WriteVerdict> conclude(Kind kind, String reason, FleetTally tally) {
+        return Optional.of(new WriteVerdict(kind, reason, tally));
+    }
+}

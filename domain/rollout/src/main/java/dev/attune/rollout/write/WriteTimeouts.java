@@ -1,0 +1,30 @@
+package dev.attune.rollout.write;
+
+/**
+ * How long a write waits for instances.
+ *
+ * @param firstVoteMillis for the first vote of each application
+ * @param otherVotesMillis for the other instances of an application, after its first vote
+ * @param silenceRefuses whether the write is refused if an application's first vote does not come
+ */
+public record WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean silenceRefuses) {
+    /** After this time, the writer is told that the outcome is open. Released clients give up after ten seconds. */
+    public static final long RESPONSE_MILLIS = 6_000;
+
+    /** The timeouts of a dry run. */
+    public static final WriteTimeouts DRY_RUN = new WriteTimeouts(8_000, 2_000, false);
+
+    private static final long FIRST_VOTE_MILLIS = 30_000;
+
+    /**
+     * Returns the timeouts of a write. An urgent one must get past a hung instance, so it waits only briefly. So does a write that missing
+     * votes cannot refuse.
+     *
+     * @param voteMillis the vote timeout of the environment
+     */
+    public static WriteTimeouts of(long voteMillis, boolean urgent, boolean silenceRefuses) {
+        if (urgent) return new WriteTimeouts(voteMillis, voteMillis, false);
+        return new WriteTimeouts(
+                Math.max(voteMillis, silenceRefuses ? FIRST_VOTE_MILLIS : RESPONSE_MILLIS), voteMillis, silenceRefuses);
+    }
+}

@@ -18,6 +18,9 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
     /** The maximum length of a reason, in characters. A longer reason is truncated. */
     public static final int REASON_MAX = 1000;
 
+    /** The baseline of a supervisor, which restarts or reloads its program and stays connected. */
+    public static final String SUPERVISED = "supervised";
+
     private static final int NAMED_KEYS_MAX = 3;
     private static final String ABSTAINS = "abstains: ";
     private static final String BASELINE = "before the restart: ";

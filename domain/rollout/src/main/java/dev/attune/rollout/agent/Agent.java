@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,10 @@ public final class Agent {
     private final Map<RolloutId, Map<InstanceRef, String>> failedStarts = new TreeMap<>();
     // Orderly stops that are not stored yet.
     private final Map<RolloutId, Map<InstanceRef, Stop>> stops = new TreeMap<>();
+    // The numbers of starts that are not stored yet.
+    private final Map<RolloutId, Map<InstanceRef, Integer>> starts = new TreeMap<>();
     private boolean upgraded;
+    private boolean countsStarts;
 
     public Agent(ActiveRollouts rollouts) {
         this.rollouts = rollouts;
@@ -55,6 +59,11 @@ public final class Agent {
     /** Records whether every node can read the states of a restart. Until then, rollouts do not pace restarts. */
     public void setUpgraded(boolean upgraded) {
         this.upgraded = upgraded;
+    }
+
+    /** Records whether every node can read the number of an instance's starts. */
+    public void setCountsStarts(boolean countsStarts) {
+        this.countsStarts = countsStarts;
     }
 
     /** Records that a process of an instance could not start. It fails in the rollouts whose release it had. */
@@ -73,6 +82,7 @@ public final class Agent {
         failedStarts.remove(id);
         Rollout rollout = rollouts.find(id);
         if (rollout == null) stops.remove(id);
+        if (rollout == null) starts.remove(id);
         if (rollout == null) for (Subscription each : subscriptions.values()) each.conversations.remove(id);
         else for (InstanceRef each : rollout.targets().keySet()) touch(id.environment(), each);
     }
@@ -83,13 +93,13 @@ public final class Agent {
      * @param subscription an id that is unique on this node
      */
     public void subscribed(long subscription, String environment, InstanceRef instance) {
-        subscribed(subscription, environment, instance, false);
+        subscribed(subscription, environment, instance, ClientTraits.PLAIN);
     }
 
     /** Adds a subscription whose client may understand the directives for restarts. */
-    public void subscribed(long subscription, String environment, InstanceRef instance, boolean knowsRestarts) {
+    public void subscribed(long subscription, String environment, InstanceRef instance, ClientTraits traits) {
         Local local = byInstance.computeIfAbsent(new Name(environment, instance), Local::new);
-        Subscription added = new Subscription(subscription, local, knowsRestarts);
+        Subscription added = new Subscription(subscription, local, traits);
         if (subscriptions.put(subscription, added) != null)
             throw new IllegalStateException("subscription: " + subscription + " twice");
         local.subscriptions.add(added);
@@ -97,7 +107,31 @@ public final class Agent {
             // The stop of a target is still stored, so that the new process is not taken for a crash of the old one.
             if (id.environment().equals(environment) && !isTarget(id, instance)) unstored.remove(instance);
         });
+        if (traits.newProcess() && countsStarts)
+            added.startedWithRelease = countStart(environment, instance, known -> Math.max(1, known));
         touch(local);
+    }
+
+    /** Records that a subscription for which {@link #unsubscribed} returned true was not closed on purpose. */
+    public void killed(String environment, InstanceRef instance) {
+        countStart(environment, instance, known -> known == 0 ? 0 : known + 1);
+    }
+
+    /** Returns whether a rollout counts the starts of the instance. */
+    private boolean countStart(String environment, InstanceRef instance, IntUnaryOperator next) {
+        boolean counted = false;
+        for (Map.Entry<RolloutId, Rollout> each : rollouts.all().entrySet()) {
+            Target target = each.getValue().targets().get(instance);
+            if (target == null
+                    || !each.getKey().environment().equals(environment)
+                    || !RestartDirectives.countsStart(each.getValue().record(), instance, target.progress())) continue;
+            Map<InstanceRef, Integer> unstored = starts.computeIfAbsent(each.getKey(), none -> new TreeMap<>());
+            unstored.put(
+                    instance,
+                    next.applyAsInt(Math.max(target.progress().starts(), unstored.getOrDefault(instance, 0))));
+            counted = true;
+        }
+        return counted;
     }
 
     /** Records an orderly stop: an instance has closed its last subscription on purpose. Call it only if every node can read dropped targets. */
@@ -114,14 +148,15 @@ public final class Agent {
         return target != null && !target.progress().dropped();
     }
 
-    /** Removes a subscription. An unknown id is ignored. */
-    public void unsubscribed(long subscription) {
+    /** Removes a subscription, and returns whether its process started with the release of a rollout. An unknown id is ignored. */
+    public boolean unsubscribed(long subscription) {
         Subscription ended = subscriptions.remove(subscription);
-        if (ended == null) return;
+        if (ended == null) return false;
         Local local = ended.local;
         local.subscriptions.remove(ended);
         if (local.subscriptions.isEmpty()) byInstance.remove(new Name(local.environment, local.instance));
         else touch(local);
+        return ended.startedWithRelease;
     }
 
     /**
@@ -167,11 +202,12 @@ public final class Agent {
     private Optional<Directive> findDirective(Rollout rollout, Subscription to, InstanceProgress progress) {
         RolloutRecord record = rollout.record();
         Optional<Directive.Kind> asked = PhaseDirectives.of(record, to.local.instance, progress);
-        if (!to.knowsRestarts)
+        if (!to.traits.knowsRestarts())
             return asked.filter(kind -> kind != Directive.Kind.RESTART)
                     .map(kind -> directive(rollout, kind, RestartScope.NONE));
         return asked.or(() -> RestartDirectives.findRecheck(rollout, to.local.instance, progress))
-                .map(kind -> directive(rollout, kind, RestartDirectives.findScope(record, progress, upgraded))
+                .map(kind -> directive(
+                                rollout, kind, to.traits.limit(RestartDirectives.findScope(record, progress, upgraded)))
                         .withBaseline(Answer.findBaseline(progress.reason()).orElse("")));
     }
 
@@ -190,14 +226,15 @@ public final class Agent {
      * @param nowMillis epoch milliseconds, for timestamps and for the expiry of unstored stops
      */
     public List<InstanceWrite> writes(long nowMillis) {
-        List<InstanceWrite> writes = writeFailedStarts(nowMillis);
+        List<InstanceWrite> writes = writeStarts();
+        writes.addAll(writeFailedStarts(nowMillis));
         writes.addAll(writeStops(nowMillis));
         for (Local local : toWrite)
             rollouts.all().forEach((id, rollout) -> {
                 Target target = target(id, local);
                 boolean ended = failedStarts.getOrDefault(id, Map.of()).containsKey(local.instance)
                         || stops.getOrDefault(id, Map.of()).containsKey(local.instance);
-                if (target != null && !ended)
+                if (target != null && !ended && !hasUnstoredStart(id, local.instance))
                     write(local, rollout, target, nowMillis).ifPresent(writes::add);
             });
         toWrite.forEach(local -> local.inToWrite = false);
@@ -205,14 +242,40 @@ public final class Agent {
         return writes;
     }
 
+    private List<InstanceWrite> writeStarts() {
+        List<InstanceWrite> writes = new ArrayList<>();
+        starts.forEach((id, counts) -> counts.entrySet().removeIf(count -> {
+            Rollout rollout = rollouts.find(id);
+            Target target = rollouts.findTarget(id, count.getKey());
+            if (rollout == null
+                    || target == null
+                    || target.progress().starts() >= count.getValue()
+                    || !RestartDirectives.countsStart(rollout.record(), count.getKey(), target.progress())) return true;
+            InstanceProgress next = target.progress()
+                    .withStarts(count.getValue(), rollout.record().step());
+            issueWrite(rollout, count.getKey(), target, next).ifPresent(writes::add);
+            return false;
+        }));
+        return writes;
+    }
+
+    /** A start is stored before anything that the new process reports. */
+    private boolean hasUnstoredStart(RolloutId id, InstanceRef instance) {
+        return starts.getOrDefault(id, Map.of()).containsKey(instance);
+    }
+
     private List<InstanceWrite> writeFailedStarts(long nowMillis) {
         List<InstanceWrite> writes = new ArrayList<>();
         failedStarts.forEach((id, causes) -> causes.entrySet().removeIf(failure -> {
+            if (hasUnstoredStart(id, failure.getKey())) return false;
             Rollout rollout = rollouts.find(id);
             Target target = rollouts.findTarget(id, failure.getKey());
             if (rollout == null
                     || target == null
                     || !RestartDirectives.countsFailedStart(rollout.record(), failure.getKey(), target.progress()))
+                return true;
+            if (countsStarts
+                    && RestartDirectives.startedWithoutRelease(rollout.record(), failure.getKey(), target.progress()))
                 return true;
             InstanceProgress next = target.progress()
                     .advance(
@@ -230,6 +293,7 @@ public final class Agent {
         List<InstanceWrite> writes = new ArrayList<>();
         stops.forEach((id, unstored) -> unstored.entrySet().removeIf(each -> {
             InstanceRef instance = each.getKey();
+            if (hasUnstoredStart(id, instance)) return false;
             Stop stop = each.getValue();
             Rollout rollout = rollouts.find(id);
             Target target = rollouts.findTarget(id, instance);
@@ -273,6 +337,8 @@ public final class Agent {
                 && !stored.abstains()
                 && Answer.findBaseline(stored.reason()).isEmpty();
         String reason = keepsReason ? stored.reason() : weakest.reason();
+        // An earlier version would take the note for a key that is not in effect.
+        if (!countsStarts && weakest.kind() == Answer.Kind.APPLIED) reason = Answer.withoutUnchecked(reason);
         InstanceState state = AnswerRanking.state(weakest.kind());
         // A restart in a rollback applies the earlier release.
         if (state == InstanceState.APPLIED && record.phase().isUndo()) state = InstanceState.REVERTED;
@@ -366,11 +432,12 @@ public final class Agent {
     private static final class Subscription {
         final long id;
         final Local local;
-        final boolean knowsRestarts;
+        final ClientTraits traits;
         final TreeMap<RolloutId, Conversation> conversations = new TreeMap<>();
+        boolean startedWithRelease;
 
-        Subscription(long id, Local local, boolean knowsRestarts) {
-            this.knowsRestarts = knowsRestarts;
+        Subscription(long id, Local local, ClientTraits traits) {
+            this.traits = traits;
             this.id = id;
             this.local = local;
         }

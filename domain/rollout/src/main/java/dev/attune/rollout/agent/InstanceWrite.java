@@ -47,6 +47,7 @@ public record InstanceWrite(
     boolean isEquivalentTo(InstanceWrite other) {
         return next.state() == other.next.state()
                 && next.reason().equals(other.next.reason())
+                && next.starts() == other.next.starts()
                 && recordRevision == other.recordRevision
                 && instanceRevision == other.instanceRevision;
     }

@@ -62,4 +62,17 @@ final class RestartDirectives {
         return PhaseDirectives.mustStayUp(record, instance, progress)
                 || (record.phase() == Phase.DO_COMMIT && !progress.state().isRefusal());
     }
+
+    /** Returns whether a process that starts now gets the release, and the rollout still waits for the instance to run it. */
+    static boolean countsStart(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        return record.plan().restarts().isRequested()
+                && PhaseDirectives.hasRelease(record, instance, progress)
+                && progress.state() != InstanceState.APPLIED
+                && !progress.state().isRefusal();
+    }
+
+    /** Returns whether the present process is older than the release. A supervisor starts its program without a new subscription. */
+    static boolean startedWithoutRelease(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        return countsStart(record, instance, progress) && progress.starts() == 0 && !progress.restarted();
+    }
 }

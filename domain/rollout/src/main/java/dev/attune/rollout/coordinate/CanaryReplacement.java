@@ -70,7 +70,7 @@ final class CanaryReplacement {
 
     /** An instance that the files still name as a canary has the release, so it cannot be part of the baseline. */
     private boolean mayReturn(InstanceRef instance, InstanceProgress progress) {
-        return progress.dropped()
+        return FleetRules.mayReturn(progress)
                 && !FleetRules.isVacancy(record, progress)
                 && !input.absentMillis().containsKey(instance);
     }

@@ -55,9 +55,10 @@ public final class Coordinator {
                 .or(restarts::dropReplaced)
                 .or(restarts::expire)
                 .or(() -> failIfNeeded(rollout, around, Map.of()))
-                .or(() -> requireConfirmation(rollout, around))
-                .or(() -> replaceCanaries(rollout, around))
-                .or(() -> await(rollout, around, restarts));
+                .or(() -> Confirmation.require(rollout, around))
+                .or(() -> isStageHeld(rollout, around)
+                        ? Optional.empty()
+                        : replaceCanaries(rollout, around).or(() -> await(rollout, around, restarts)));
     }
 
     /**
@@ -122,7 +123,7 @@ public final class Coordinator {
         return Optional.of(new Transition.Move(next, taken, false));
     }
 
-    private static Optional<Transition> addTargets(Rollout rollout, CoordinatorInput around) {
+    static Optional<Transition> addTargets(Rollout rollout, CoordinatorInput around) {
         RolloutRecord record = rollout.record();
         long now = around.nowMillis();
         List<InstanceChange> missing = new ArrayList<>();
@@ -178,22 +179,19 @@ public final class Coordinator {
             String why = millis == Presence.FLAPPING
                     ? "it reconnected " + Presence.RETURNS_MAX + " times"
                     : "it was disconnected for " + RolloutReasons.formatMillis(limit);
-            silent.put(instance, giveUp(record, around, instance, target.progress(), why));
+            silent.put(instance, giveUp(rollout, around, instance, target.progress(), why));
         });
         return mark(rollout, silent);
     }
 
     /** Returns the progress of an unresponsive target. */
     private static InstanceProgress giveUp(
-            RolloutRecord record,
-            CoordinatorInput around,
-            InstanceRef instance,
-            InstanceProgress progress,
-            String why) {
+            Rollout rollout, CoordinatorInput around, InstanceRef instance, InstanceProgress progress, String why) {
         String reason = why + (progress.state().isRefusal() ? "; before: " + progress.reason() : "");
-        return around.rules().dropsTargets() && FleetRules.isSilenceHarmless(record, instance, progress)
-                ? FleetRules.drop(record, instance, progress, reason, around.nowMillis())
-                : progress.advance(InstanceState.LOST, reason, record.step(), around.nowMillis());
+        return FleetRules.excuseSilence(rollout, instance, progress, reason, around.nowMillis())
+                .filter(dropped -> around.rules().dropsTargets())
+                .orElseGet(() -> progress.advance(
+                        InstanceState.LOST, reason, rollout.record().step(), around.nowMillis()));
     }
 
     private static Optional<Transition> mark(Rollout rollout, Map<InstanceRef, InstanceProgress> next) {
@@ -219,15 +217,9 @@ public final class Coordinator {
         return failure.map(why -> back(rollout, why, around.nowMillis()));
     }
 
-    /** Asks the instances that have reconnected for a missing confirmation, and rolls back if none comes back in time. */
-    private static Optional<Transition> requireConfirmation(Rollout rollout, CoordinatorInput around) {
-        Set<String> lost = FleetRules.listLostApplications(rollout);
-        if (lost.isEmpty()) return Optional.empty();
-        Optional<Transition> added = addTargets(rollout, around);
-        if (added.isPresent() || around.elapsedMillis() < FleetRules.RECONNECTION_MILLIS) return added;
-        String why = "no instance of " + String.join(", ", lost)
-                + " confirmed the release; those that accepted it crashed, hung or disconnected";
-        return Optional.of(back(rollout, why, around.nowMillis()));
+    /** While another rollout restarts an instance, a new cohort would change its values, and make its new process restart again. */
+    private static boolean isStageHeld(Rollout rollout, CoordinatorInput around) {
+        return around.waits() && rollout.isFleetChanging();
     }
 
     private static Optional<Transition> replaceCanaries(Rollout rollout, CoordinatorInput around) {
@@ -256,12 +248,13 @@ public final class Coordinator {
         if (!record.phase().isUndo()
                 && open.values().stream().anyMatch(each -> each.placement().place() != TargetPlacement.BY_HASH))
             deadline *= NEWCOMER_DEADLINE_FACTOR;
-        if (open.keySet().stream().anyMatch(restarts::explainsAbsence))
+        if (open.keySet().stream().anyMatch(restarts::explainsAbsence)
+                || open.values().stream().anyMatch(restarts::isStarting))
             deadline = Math.max(deadline, record.plan().restarts().timeoutMillis());
         long waited = isCheckedVote(record) && !awaitsFirstVote ? around.votedMillis() : around.elapsedMillis();
         if (waited < deadline) return Optional.empty();
         String why = "it did not respond within " + RolloutReasons.formatMillis(deadline);
-        open.replaceAll((instance, progress) -> giveUp(record, around, instance, progress, why));
+        open.replaceAll((instance, progress) -> giveUp(rollout, around, instance, progress, why));
         return failIfNeeded(rollout, around, open).or(() -> mark(rollout, open));
     }
 
@@ -298,11 +291,7 @@ public final class Coordinator {
             case PRE_COMMIT -> Optional.of(switchAfterVote(rollout, now));
             case STAGE ->
                 new StageSequence(rollout, (Strategy.Progressive) record.plan().strategy(), around).end();
-            case DO_COMMIT -> {
-                String abstentions = RolloutReasons.describeAbstentions(rollout).orElse("");
-                yield Optional.of(
-                        Moves.end(rollout, Phase.COMMITTED, RolloutReasons.join(record.reason(), abstentions), now));
-            }
+            case DO_COMMIT -> Confirmation.end(rollout, around);
             case ABORTING -> Optional.of(Moves.end(rollout, Phase.ABORTED, record.reason(), now));
             case ROLLING_BACK -> Optional.of(Moves.end(rollout, Phase.ROLLED_BACK, record.reason(), now));
             default -> Optional.empty();

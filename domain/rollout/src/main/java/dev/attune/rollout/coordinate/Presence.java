@@ -6,6 +6,7 @@ import dev.attune.rollout.record.Rollout;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tracks how long instances have been disconnected, how often they reconnected, and how long a rollout has been at its
@@ -26,6 +27,7 @@ public final class Presence {
     private final TreeMap<InstanceRef, Long> absentSince = new TreeMap<>();
     private final TreeMap<InstanceRef, Integer> returns = new TreeMap<>();
     private final TreeMap<InstanceRef, Long> restartingSince = new TreeMap<>();
+    private final Set<InstanceRef> started = new TreeSet<>();
     private long step;
     private long stepSince;
     private long votedSince;
@@ -80,10 +82,16 @@ public final class Presence {
         TreeMap<InstanceRef, Long> elapsed = new TreeMap<>();
         rollout.targets().forEach((instance, target) -> {
             if (target.progress().state() == InstanceState.RESTARTING) {
+                // Neither a slow shutdown nor the reconnects of the old process count against the new one.
+                if (target.progress().starts() > 0 && started.add(instance)) {
+                    restartingSince.remove(instance);
+                    returns.remove(instance);
+                }
                 elapsed.put(instance, clockMillis - restartingSince.computeIfAbsent(instance, first -> clockMillis));
             } else if (restartingSince.remove(instance) != null) {
                 absentSince.keySet().removeIf(each -> each.id().equals(instance.id()));
                 returns.remove(instance);
+                started.remove(instance);
             }
         });
         return elapsed;

@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
@@ -9,6 +10,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.rules.FleetRules;
+import dev.attune.rollout.rules.RolloutReasons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,10 @@ import java.util.TreeSet;
 
 /** The restarts of one rollout at one moment. It decides which instance restarts next, and when a restart has failed. */
 final class RestartSequence {
+    // A process may be killed once or twice for reasons other than the release.
+    private static final int STARTS_MAX = 3;
+    private static final int HUNG_MAX = 2;
+
     private final RolloutRecord record;
     private final RestartPlan plan;
     private final CoordinatorInput input;
@@ -68,7 +74,7 @@ final class RestartSequence {
                 .map(Map.Entry::getKey)
                 .filter(each -> isLongAbsent(each) && hasSuccessor(each.application()))
                 .findFirst()
-                .flatMap(gone -> dropProcess(gone.id()));
+                .flatMap(gone -> dropProcess(gone.id(), "it was replaced during its restart"));
     }
 
     private boolean isLongAbsent(InstanceRef instance) {
@@ -90,12 +96,12 @@ final class RestartSequence {
         return newcomers > gone;
     }
 
-    private Optional<Transition> dropProcess(String id) {
+    private Optional<Transition> dropProcess(String id, String reason) {
         List<InstanceChange> changes = new ArrayList<>();
         targets.forEach((instance, target) -> {
             if (!instance.id().equals(id) || target.progress().state().isRefusal()) return;
-            InstanceProgress dropped = FleetRules.dropStopped(
-                    record, instance, target.progress(), "it was replaced during its restart", input.nowMillis());
+            InstanceProgress dropped =
+                    FleetRules.dropStopped(record, instance, target.progress(), reason, input.nowMillis());
             changes.add(new InstanceChange(instance, dropped, target.revision()));
         });
         return Moves.mark(changes);
@@ -104,20 +110,57 @@ final class RestartSequence {
     /** Returns the transition that ends the restarts which take too long or never stay up. */
     Optional<Transition> expire() {
         List<InstanceChange> changes = new ArrayList<>();
-        restarted.forEach((instance, target) -> {
+        for (Map.Entry<InstanceRef, Target> each : targets.entrySet()) {
+            InstanceRef instance = each.getKey();
+            Target target = each.getValue();
             InstanceProgress progress = target.progress();
-            if (progress.state() != InstanceState.RESTARTING) return;
-            if (record.phase().isUndo() && progress.step() < record.step()) return;
-            if (input.absentMillis().getOrDefault(instance, 0L) == Presence.FLAPPING)
+            boolean restarting = progress.state() == InstanceState.RESTARTING
+                    && !(record.phase().isUndo() && progress.step() < record.step());
+            if ((isStarting(progress) && progress.starts() > STARTS_MAX)
+                    || (restarting && input.absentMillis().getOrDefault(instance, 0L) == Presence.FLAPPING)) {
                 changes.add(change(instance, target, InstanceState.FAILED, "it keeps restarting"));
-            else if (input.restartMillis().getOrDefault(instance, 0L) >= plan.timeoutMillis())
-                changes.add(change(
-                        instance,
-                        target,
-                        InstanceState.LOST,
-                        "it was not ready within " + plan.timeoutMillis() / 1000 + " s"));
-        });
+            } else if (restarting && input.restartMillis().getOrDefault(instance, 0L) >= plan.timeoutMillis()) {
+                boolean stalled = isStalled(progress);
+                String why = stalled
+                        ? RolloutReasons.describeStall(plan.timeoutMillis())
+                        : "it was not ready within " + plan.timeoutMillis() / 1000 + " s";
+                if (stalled && mayGoOnWithout(instance)) return dropProcess(instance.id(), why);
+                changes.add(change(instance, target, InstanceState.LOST, why));
+            }
+        }
         return Moves.mark(changes);
+    }
+
+    /** Returns whether a process has started with the release, and none has reported that it is ready. */
+    boolean isStarting(InstanceProgress progress) {
+        return !record.phase().isUndo()
+                && progress.starts() > 0
+                && progress.state() != InstanceState.APPLIED
+                && !progress.state().isRefusal();
+    }
+
+    /** Returns whether it is known that a restart has not tried the release. A supervisor tries it without a new process of its own. */
+    private boolean isStalled(InstanceProgress progress) {
+        return input.rules().countsStarts()
+                && plan.isRequested()
+                && !record.phase().isUndo()
+                && progress.starts() == 0
+                && !Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED));
+    }
+
+    /** Until one restart has worked, a missing supervisor or a shutdown that always hangs could take down every instance. */
+    private boolean mayGoOnWithout(InstanceRef stalled) {
+        List<InstanceProgress> others = targets.entrySet().stream()
+                .filter(each -> each.getKey().application().equals(stalled.application())
+                        && !each.getKey().equals(stalled))
+                .map(each -> each.getValue().progress())
+                .toList();
+        if (others.stream().anyMatch(InstanceProgress::isBackFromRestart)) return true;
+        long earlier = others.stream().filter(RolloutReasons::isStalled).count();
+        long remaining =
+                others.stream().filter(each -> !each.state().isRefusal()).count();
+        boolean hangs = !input.absentMillis().containsKey(stalled);
+        return hangs ? earlier < HUNG_MAX && remaining > 0 : earlier == 0 && remaining > 1;
     }
 
     /** Returns the transition that starts the next restarts. Call it only when every other target has responded. */
@@ -134,6 +177,8 @@ final class RestartSequence {
         }
         if (record.paused() || input.waits() || isRestartedInstanceAway()) return Optional.empty();
         pending.forEach((instance, target) -> {
+            // An instance that has died would hold the turn until the timeout.
+            if (!record.phase().isUndo() && input.absentMillis().containsKey(instance)) return;
             if (restartingIds.size() + changes.size() < plan.batch() && !restartingIds.contains(instance.id()))
                 changes.add(change(
                         instance,

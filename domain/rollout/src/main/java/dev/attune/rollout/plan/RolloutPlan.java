@@ -66,7 +66,7 @@ public record RolloutPlan(
             throw new IllegalArgumentException("files: " + files.size() + " (expected: 1.." + FILES_MAX + ")");
         TreeSet<String> names = new TreeSet<>();
         for (FileMove each : files) {
-            if ((each.before() == each.after()) != (restarts.scope() == RestartScope.PENDING))
+            if ((each.before() == each.after()) != onlyRestarts(files, restarts))
                 throw new IllegalArgumentException(
                         "after: " + each.after() + " (expected: equal to before exactly if the rollout only restarts)");
             if (!names.add(each.file().toString()))
@@ -99,9 +99,15 @@ public record RolloutPlan(
         return new RolloutPlan(files, strategy, author, message, webhook, lostAfterMillis, change, other);
     }
 
-    /** Returns whether the rollout only works through pending restarts. It neither changes nor locks its files. */
+    /** Returns whether the rollout only restarts instances. It neither changes nor locks its files. */
     public boolean onlyRestarts() {
-        return restarts.scope() == RestartScope.PENDING;
+        return onlyRestarts(files, restarts);
+    }
+
+    private static boolean onlyRestarts(List<FileMove> files, RestartPlan restarts) {
+        return restarts.scope() == RestartScope.PENDING
+                || (restarts.scope() == RestartScope.ALL
+                        && files.get(0).before() == files.get(0).after());
     }
 
     /** Returns whether an ordinary write started the rollout; see {@link Strategy.Checked}. */

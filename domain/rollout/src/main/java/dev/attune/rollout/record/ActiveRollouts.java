@@ -109,7 +109,7 @@ public final class ActiveRollouts {
 
     /**
      * Returns whether a rollout must wait for another one. A queued rollout waits for an earlier one that moves one of its files. A
-     * running rollout waits with its restarts while another one restarts instances of the same application.
+     * running rollout waits with its restarts, and with replacing canaries, while another one restarts instances of the same application.
      */
     public boolean waits(RolloutRecord record) {
         if (record.phase() != Phase.QUEUED)
@@ -127,6 +127,9 @@ public final class ActiveRollouts {
     private boolean isRestartingElsewhere(RolloutId own) {
         if (active.size() == 1) return false;
         Set<String> applications = findApplications(own, InstanceState.RESTART_PENDING);
+        Rollout rollout = active.get(own);
+        if (rollout != null && rollout.isFleetChanging())
+            rollout.targets().keySet().forEach(each -> applications.add(each.application()));
         if (applications.isEmpty()) return false;
         for (Map.Entry<RolloutId, Rollout> each : active.entrySet()) {
             RolloutId other = each.getKey();

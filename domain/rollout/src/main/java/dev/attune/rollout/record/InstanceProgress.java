@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param timeMillis the time of the write in epoch milliseconds, on the writer's clock; for display only
  * @param restarted whether the rollout has told the instance to restart
  * @param dropped whether the rollout goes on without this {@code LOST} instance, as after an orderly stop
+ * @param starts in a rollout with restarts: 0 until a process has started with the release, and then one more than the killed starts
  */
 public record InstanceProgress(
         InstanceState state,
@@ -20,7 +21,20 @@ public record InstanceProgress(
         long timeMillis,
         boolean restarted,
         boolean dropped,
-        TargetPlacement placement) {
+        TargetPlacement placement,
+        int starts) {
+    /** Creates the progress of an instance of which no process has started with the release. */
+    public InstanceProgress(
+            InstanceState state,
+            String reason,
+            long step,
+            long timeMillis,
+            boolean restarted,
+            boolean dropped,
+            TargetPlacement placement) {
+        this(state, reason, step, timeMillis, restarted, dropped, placement, 0);
+    }
+
     /** Creates the progress of an instance that has been a target since the rollout began. */
     public InstanceProgress(InstanceState state, String reason, long step, long timeMillis, boolean restarted) {
         this(state, reason, step, timeMillis, restarted, false, TargetPlacement.INITIAL);
@@ -34,17 +48,22 @@ public record InstanceProgress(
     public InstanceProgress {
         if (reason.length() > Answer.REASON_MAX) reason = reason.substring(0, Answer.REASON_MAX);
         if (step < 1) throw new IllegalArgumentException("step: " + step + " (expected: >= 1)");
+        if (starts < 0) throw new IllegalArgumentException("starts: " + starts + " (expected: >= 0)");
         if (timeMillis < 0) throw new IllegalArgumentException("timeMillis: " + timeMillis + " (expected: >= 0)");
     }
 
     /** Returns the next progress of the same instance. */
     public InstanceProgress advance(InstanceState next, String why, long atStep, long nowMillis) {
         return new InstanceProgress(
-                next, why, atStep, nowMillis, restarted || next == InstanceState.RESTARTING, false, placement);
+                next, why, atStep, nowMillis, restarted || next == InstanceState.RESTARTING, false, placement, starts);
     }
 
     public InstanceProgress withPlacement(TargetPlacement other) {
-        return new InstanceProgress(state, reason, step, timeMillis, restarted, dropped, other);
+        return new InstanceProgress(state, reason, step, timeMillis, restarted, dropped, other, starts);
+    }
+
+    public InstanceProgress withStarts(int count, long atStep) {
+        return new InstanceProgress(state, reason, atStep, timeMillis, restarted, dropped, placement, count);
     }
 
     /** Returns why the instance abstained in its last response; empty if it did not. */
@@ -58,6 +77,10 @@ public record InstanceProgress(
 
     /** Returns why an applied release is not in effect, such as keys that need a restart; empty if it is in effect. */
     public String notInEffect() {
-        return state == InstanceState.APPLIED ? findAbstention().orElse(reason) : "";
+        return state == InstanceState.APPLIED ? findAbstention().orElse(Answer.withoutUnchecked(reason)) : "";
+    }
+
+    public boolean isBackFromRestart() {
+        return restarted && state == InstanceState.APPLIED;
     }
 }

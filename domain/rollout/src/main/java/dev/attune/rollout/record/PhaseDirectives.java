@@ -58,6 +58,11 @@ public final class PhaseDirectives {
                 && CohortOrder.of(record, instance, progress) <= record.at().bound();
     }
 
+    /** Returns whether the files give a target the release now. */
+    public static boolean hasRelease(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        return record.phase() == Phase.DO_COMMIT || inCohort(record, instance, progress);
+    }
+
     /** Returns whether a target has the release, and the rollout fails if its process ends. */
     public static boolean mustStayUp(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
         if (progress.state().isRefusal()) return false;

@@ -57,6 +57,9 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
     public boolean needsNewcomers() {
         return isFleetChanging()
                 || (record.phase() == Phase.DO_COMMIT && record.plan().isPublished())
+                || (record.phase() == Phase.DO_COMMIT
+                        && targets.values().stream()
+                                .anyMatch(each -> each.progress().state().isRefusal()))
                 || targets.values().stream().anyMatch(each -> each.progress().state() == InstanceState.RESTARTING);
     }
 

@@ -34,6 +34,8 @@ public final class RolloutRecordCodec {
     private static final int FORM_OF_DEPARTURE = 4;
     // The format of the progress of an instance with its own placement.
     private static final int FORM_OF_PLACEMENT = 5;
+    // The format of the progress of an instance whose starts were counted.
+    private static final int FORM_OF_STARTS = 6;
 
     private static final int ATOMIC = 1;
     private static final int PROGRESSIVE = 2;
@@ -86,22 +88,24 @@ public final class RolloutRecordCodec {
         int form = progress.restarted() ? FORM_OF_RESTARTS : FORM;
         if (progress.dropped()) form = FORM_OF_DEPARTURE;
         if (!placement.equals(TargetPlacement.INITIAL)) form = FORM_OF_PLACEMENT;
+        if (progress.starts() > 0) form = FORM_OF_STARTS;
         Encoder out = new Encoder(32)
                 .byteValue(form)
                 .varint(progress.state().ordinal())
                 .text(progress.reason())
                 .varint(progress.step())
                 .varint(progress.timeMillis());
-        if (form == FORM_OF_PLACEMENT) {
+        if (form >= FORM_OF_PLACEMENT) {
             out.bool(progress.restarted()).bool(progress.dropped());
             out.fixed64(placement.place()).varint(placement.canaryStops()).varint(placement.otherStops());
         }
+        if (form >= FORM_OF_STARTS) out.varint(progress.starts());
         return out.toBytes();
     }
 
     public static InstanceProgress decodeProgress(Bytes stored) {
-        return decodeFully(stored, FORM_OF_PLACEMENT, (form, in) -> {
-            boolean placed = form == FORM_OF_PLACEMENT;
+        return decodeFully(stored, FORM_OF_STARTS, (form, in) -> {
+            boolean placed = form >= FORM_OF_PLACEMENT;
             return new InstanceProgress(
                     in.enumValue(InstanceState.values()),
                     in.text(),
@@ -112,7 +116,8 @@ public final class RolloutRecordCodec {
                     placed
                             ? new TargetPlacement(
                                     in.fixed64(), in.varint(Integer.MAX_VALUE), in.varint(Integer.MAX_VALUE))
-                            : TargetPlacement.INITIAL);
+                            : TargetPlacement.INITIAL,
+                    form >= FORM_OF_STARTS ? in.varint(Integer.MAX_VALUE) : 0);
         });
     }
 

@@ -37,7 +37,8 @@ import java.util.function.Predicate;
  * </pre>
  *
  * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well, unless a new instance
- * has replaced it. An instance that was  * broken before the release arrives here as an abstention, and one that only observes is never a target.
+ * has replaced it. Only a process that started with the release judges a restart, so an instance that dies before its turn is dropped.
+ * An instance that was broken before the release arrives here as an abstention, and one that only observes is never a target.
  */
 public final class FleetRules {
     /** How long a decision waits for instances that may be reconnecting. The SDK pauses for up to five seconds between its attempts. */
@@ -115,27 +116,30 @@ public final class FleetRules {
     }
 
     /**
-     * Returns the unconfirmed applications of a checked rollout from which no target's report is expected any more. One whose instance
+     * Returns the unconfirmed applications of a checked or restarting rollout from which no target's report is expected any more. One whose instance
      * got the release and abstains is not among them, because the result names it. A process that started with the release proves nothing:
      * it may be the successor of one that died of it, and be about to die too.
      */
     public static SortedSet<String> listLostApplications(Rollout rollout) {
         RolloutRecord record = rollout.record();
-        if (record.phase() != Phase.DO_COMMIT || !(record.plan().strategy() instanceof Strategy.Checked checked))
-            return new TreeSet<>();
-        List<String> voted = new ArrayList<>(checked.voted());
+        if (record.phase() != Phase.DO_COMMIT) return new TreeSet<>();
+        Set<String> voted = new TreeSet<>();
+        if (needsStart(rollout)) rollout.targets().keySet().forEach(each -> voted.add(each.application()));
+        if (record.plan().strategy() instanceof Strategy.Checked checked) voted.addAll(checked.voted());
         // Where the rollout has held the vote, a target that was lost in this step had voted.
-        if (!checked.published())
+        if (record.plan().strategy() instanceof Strategy.Checked checked && !checked.published())
             rollout.targets().forEach((instance, target) -> {
                 InstanceProgress progress = target.progress();
                 if (progress.state() == InstanceState.LOST && !progress.dropped() && progress.step() == record.step())
                     voted.add(instance.application());
             });
+        if (voted.isEmpty()) return new TreeSet<>();
         FleetTally reports = FleetTally.of(rollout);
         SortedSet<String> lost = listUnconfirmed(reports, voted);
         for (Response each : reports.others())
-            if (each.state() != Response.State.SILENT && !each.reason().equals(NOT_SWITCHED))
-                lost.remove(each.application());
+            if (each.state() != Response.State.SILENT
+                    && !each.state().objects()
+                    && !each.reason().equals(NOT_SWITCHED)) lost.remove(each.application());
         return lost;
     }
 
@@ -159,11 +163,36 @@ public final class FleetRules {
                 || PhaseDirectives.mustStayUp(record, instance, progress);
     }
 
-    /** Returns whether a silent target is dropped instead of counting against the release. */
-    public static boolean isSilenceHarmless(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
-        if (record.phase().isUndo() || progress.restarted()) return false;
-        boolean hasRelease = record.phase() == Phase.DO_COMMIT || PhaseDirectives.inCohort(record, instance, progress);
-        return progress.abstains() || (record.plan().strategy() instanceof Strategy.Progressive && !hasRelease);
+    /** Returns the progress of a silent target if it is dropped; empty if it counts against the release. */
+    public static Optional<InstanceProgress> excuseSilence(
+            Rollout rollout, InstanceRef instance, InstanceProgress progress, String reason, long nowMillis) {
+        RolloutRecord record = rollout.record();
+        if (record.phase().isUndo() || progress.restarted()) return Optional.empty();
+        boolean hasRelease = PhaseDirectives.hasRelease(record, instance, progress);
+        if (hasRelease && diedBeforeItsTurn(rollout, progress))
+            return Optional.of(
+                    dropStopped(record, instance, progress, RolloutReasons.NOT_RESTARTED + reason, nowMillis));
+        return progress.abstains() || (record.plan().strategy() instanceof Strategy.Progressive && !hasRelease)
+                ? Optional.of(drop(record, instance, progress, reason, nowMillis))
+                : Optional.empty();
+    }
+
+    private static boolean diedBeforeItsTurn(Rollout rollout, InstanceProgress progress) {
+        if (progress.starts() > 0 || progress.state() == InstanceState.APPLIED) return false;
+        if (progress.state() == InstanceState.RESTART_PENDING) return true;
+        if (!rollout.record().plan().restarts().isRequested()) return false;
+        // It has not asked for a restart, so a live key may have ended it. That must not take one canary after another.
+        List<InstanceProgress> all =
+                rollout.targets().values().stream().map(Target::progress).toList();
+        return rollout.record().phase() == Phase.DO_COMMIT
+                || all.stream().anyMatch(InstanceProgress::isBackFromRestart)
+                || all.stream().noneMatch(RolloutReasons::missedRestart);
+    }
+
+    /** Returns whether an instance must start to confirm the release, which takes longer than a reconnection. */
+    public static boolean needsStart(Rollout rollout) {
+        return rollout.record().plan().restarts().isRequested()
+                || rollout.targets().values().stream().map(Target::progress).anyMatch(RolloutReasons::missedRestart);
     }
 
     /** Returns the progress of a target after an orderly stop; empty if the stop changes nothing. */
@@ -212,5 +241,10 @@ public final class FleetRules {
         return progress.dropped()
                 && record.at().bound() >= 0
                 && progress.placement().place() == record.at().bound();
+    }
+
+    /** Returns whether a connected instance can become a target again. A process that hangs in its shutdown is still connected. */
+    public static boolean mayReturn(InstanceProgress progress) {
+        return progress.dropped() && !RolloutReasons.isStalled(progress);
     }
 }

@@ -7,6 +7,7 @@ import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
+import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -359,7 +360,7 @@ final class AgentTest {
 
     @Test
     void stopRightAfterARestart_isStoredAfterItsReport() {
-        agent.subscribed(1, "prod", ONE, true);
+        agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.PENDING, false));
         begin(InstanceState.RESTARTING, Phase.DO_COMMIT);
         due();
         answer(1, Answer.Kind.APPLIED);

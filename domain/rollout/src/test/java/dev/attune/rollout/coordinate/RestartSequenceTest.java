@@ -40,7 +40,7 @@ final class RestartSequenceTest {
         Scene scene = afterSwitch().absent(0, 4_000).elapsed(4_000);
         assertThat(scene.states()).isEqualTo(Map.of(RESTARTING, 1, RESTART_PENDING, 2));
 
-        assertThat(scene.returned(0).answer(0, APPLIED).state(1)).isEqualTo(RESTARTING);
+        assertThat(scene.returned(0).start(0).answer(0, APPLIED).state(1)).isEqualTo(RESTARTING);
         assertThat(scene.absent(0, 1).answer(1, APPLIED).state(2)).isEqualTo(RESTART_PENDING);
         assertThat(scene.returned(0).answer(2, APPLIED).record().phase()).isEqualTo(Phase.COMMITTED);
         assertThat(RolloutRecordCodec.decodeRecord(RolloutRecordCodec.encode(scene.record())))
@@ -61,8 +61,8 @@ final class RestartSequenceTest {
     }
 
     @Test
-    void instanceThatNeverReturns_stopsAllFurtherRestarts() {
-        Scene scene = afterSwitch().answer(0, APPLIED).restarting(1, 5_000);
+    void newProcessThatIsNeverReady_stopsAllFurtherRestarts() {
+        Scene scene = afterSwitch().answer(0, APPLIED).start(1).restarting(1, 5_000);
         assertThat(scene.record().reason()).contains("not ready within 5 s");
 
         scene.answer(2, REVERTED).answer(0, RESTART_PENDING);
@@ -127,5 +127,58 @@ final class RestartSequenceTest {
         assertThat(scene.record().phase()).isEqualTo(Phase.ABORTED);
         assertThat(scene.progress(1).restarted()).isFalse();
         assertThat(scene.moves()).isEmpty();
+    }
+
+    @Test
+    void instanceThatDiesBeforeItsTurn_isSkipped_dropped_andNamed() {
+        Scene scene = afterSwitch().absent(1, 1).answer(0, APPLIED);
+        assertThat(scene.state(2)).isEqualTo(RESTARTING);
+
+        scene.absent(1, 4_000).answer(2, APPLIED);
+        assertThat(scene.record().phase()).isEqualTo(Phase.COMMITTED);
+        assertThat(scene.record().reason()).startsWith("orders/i1 dropped out: it did not restart");
+    }
+
+    @Test
+    void oldProcessesThatHang_leaveTheVerdictToTheNextInstance() {
+        Scene scene = afterSwitch().restarting(0, 5_000).restarting(1, 5_000).answer(2, APPLIED);
+        assertThat(scene.record().phase()).isEqualTo(Phase.COMMITTED);
+        assertThat(scene.record().reason()).contains("orders/i0 and 1 more", "no new process started within 5 s");
+    }
+
+    @Test
+    void missingSupervisor_doesNotStopTheLastInstance() {
+        Scene scene = afterSwitch()
+                .absent(0, 4_000)
+                .restarting(0, 5_000)
+                .absent(1, 4_000)
+                .restarting(1, 5_000);
+        assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(scene.record().reason()).doesNotContain("after its restart");
+        assertThat(scene.progress(2).restarted()).isFalse();
+    }
+
+    @Test
+    void threeKilledStarts_rollBack() {
+        Scene scene = afterSwitch().start(0).start(0).start(0);
+        assertThat(scene.state(0)).isEqualTo(RESTARTING);
+        assertThat(scene.start(0).record().reason()).contains("keeps restarting");
+    }
+
+    @Test
+    void releaseThatNobodyRuns_waitsForANewInstance_andIsOtherwiseRolledBack() {
+        assertThat(afterAllDied().elapsed(5_000).record().reason())
+                .startsWith("no instance of orders confirmed the release");
+        assertThat(afterAllDied().connect(3).answer(3, APPLIED).record().phase())
+                .isEqualTo(Phase.COMMITTED);
+    }
+
+    private static Scene afterAllDied() {
+        return new Scene(Samples.atomic(Quorum.ALL).withRestarts(RESTARTS), 2)
+                .run()
+                .all(ACCEPTED)
+                .all(PREPARED)
+                .absent(0, 4_000)
+                .absent(1, 4_000);
     }
 }

@@ -133,6 +133,15 @@ final class Scene {
         return run();
     }
 
+    /** Counts a process that starts with the release. */
+    Scene start(int number) {
+        InstanceProgress before = progress(number);
+        instances.put(
+                Samples.instance(number),
+                new Target(before.withStarts(before.starts() + 1, record.step()), ++revision));
+        return run();
+    }
+
     Scene depart(InstanceRef instance) {
         InstanceProgress next = FleetRules.afterStop(
                         rollout(),

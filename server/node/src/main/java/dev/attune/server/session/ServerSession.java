@@ -11,6 +11,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.OperationResult;
+import dev.attune.model.rollout.RestartScope;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.ClientFrameCodec;
 import dev.attune.model.session.FrameBatch;
@@ -19,6 +20,7 @@ import dev.attune.model.session.ServerFrameCodec;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.MalformedException;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.services.concurrent.BatchingExecutor;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.instances.InstanceRegistry;
@@ -448,7 +450,8 @@ final class ServerSession implements ClientFrame.Handler {
             InstanceRegistry.Entry entry = observes
                     ? instances.follows(principal, spec, criteria.files())
                     : instances.joined(principal, spec, criteria.files(), frame.votes());
-            Voters voters = frame.votes() && !observes ? services.fleet().voters() : Voters.NONE;
+            Voters voters =
+                    frame.votes() && !observes ? services.fleet().voters().with(findTraits(frame)) : Voters.NONE;
             Reservation waiting = services.memory().subscriptions().reservation();
             waiting.resize(criteria.estimateBytes());
             SessionInstance one = new SessionInstance(spec, entry, waiting, observes);
@@ -459,6 +462,13 @@ final class ServerSession implements ClientFrame.Handler {
             if (throttle.admit(one, frame.resumeAfterRevision() > 0, () -> loop.runOnContext(go -> start.run())))
                 start.run();
         });
+    }
+
+    private ClientTraits findTraits(ClientFrame.Subscribe frame) {
+        if (!SessionProtocol.hasRestarts(socket.subProtocol())) return ClientTraits.PLAIN;
+        return new ClientTraits(
+                SessionProtocol.hasOutcomes(socket.subProtocol()) ? RestartScope.ALL : RestartScope.PENDING,
+                frame.resumeAfterRevision() == 0);
     }
 
     private void removeInstance(long id) {

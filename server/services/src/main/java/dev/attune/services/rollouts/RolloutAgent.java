@@ -3,6 +3,7 @@ package dev.attune.services.rollouts;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.agent.Agent;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.agent.InstanceWrite;
 import dev.attune.rollout.agent.PendingDirective;
 import dev.attune.rollout.record.ActiveRollouts;
@@ -49,13 +50,14 @@ final class RolloutAgent {
     private Agent agent;
     private int inFlight;
     private boolean upgraded;
+    private boolean countsStarts;
 
     /** A subscription of this node. */
     record LocalSubscription(
             String environment,
             InstanceRef instance,
             SubscriptionService.Subscription subscription,
-            boolean knowsRestarts) {}
+            ClientTraits traits) {}
 
     /**
      * @param later runs a task on the lane after a delay in milliseconds
@@ -82,8 +84,10 @@ final class RolloutAgent {
     /** Resets the agent before the rollouts are reloaded. Retains the subscriptions. */
     void restart() {
         agent = new Agent(rollouts);
-        seats.forEach((id, seat) -> agent.subscribed(id, seat.environment, seat.instance, seat.knowsRestarts));
+        seats.forEach((id, seat) -> agent.subscribed(id, seat.environment, seat.instance, seat.traits));
         agent.setUpgraded(upgraded);
+        // Set last, so that the retained subscriptions do not count as starts.
+        agent.setCountsStarts(countsStarts);
     }
 
     void changed(RolloutKeys.Address address) {
@@ -92,7 +96,7 @@ final class RolloutAgent {
 
     void joined(long id, LocalSubscription seat) {
         seats.put(id, seat);
-        agent.subscribed(id, seat.environment, seat.instance, seat.knowsRestarts);
+        agent.subscribed(id, seat.environment, seat.instance, seat.traits);
     }
 
     /** See {@link Agent#setUpgraded}. */
@@ -101,12 +105,27 @@ final class RolloutAgent {
         agent.setUpgraded(upgraded);
     }
 
+    /** See {@link Agent#setCountsStarts}. */
+    void setCountsStarts(boolean countsStarts) {
+        this.countsStarts = countsStarts;
+        agent.setCountsStarts(countsStarts);
+    }
+
+    boolean countsStarts() {
+        return countsStarts;
+    }
+
     void startFailed(LocalSubscription seat, String cause) {
         agent.startFailed(seat.environment, seat.instance, cause);
     }
 
-    void left(long id) {
-        if (seats.remove(id) != null) agent.unsubscribed(id);
+    /** See {@link Agent#unsubscribed}. */
+    boolean left(long id) {
+        return seats.remove(id) != null && agent.unsubscribed(id);
+    }
+
+    void killed(LocalSubscription seat) {
+        agent.killed(seat.environment, seat.instance);
     }
 
     void departed(LocalSubscription seat) {

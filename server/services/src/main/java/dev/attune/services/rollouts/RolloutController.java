@@ -59,7 +59,7 @@ final class RolloutController {
     private final Set<String> polling = new HashSet<>();
     private int enrolling;
     // Until the node has found out, nothing is stored that an earlier version would misread.
-    private ClusterRules rules = new ClusterRules(false, false);
+    private ClusterRules rules = new ClusterRules(false, false, false);
 
     /**
      * The services that the node provides.

@@ -11,6 +11,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.rollout.Answer;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
@@ -54,6 +55,8 @@ public final class RolloutNode implements Voters {
     private static final int OBSERVE_TICKS = 10;
     private static final int TOLERATED_RESPONSES = 16;
     private static final long WATCH_RETRY_MILLIS = 500;
+    // An orderly stop is reported just after the end of its subscription.
+    private static final long DEPARTURE_MILLIS = 500;
 
     private final Keyspace keyspace;
     private final KeyspaceClient reads;
@@ -130,17 +133,12 @@ public final class RolloutNode implements Voters {
 
     @Override
     public Seat joined(InstanceSpec spec, SubscriptionService.Subscription subscription) {
-        return seat(spec, subscription, false);
+        return seat(spec, subscription, ClientTraits.PLAIN);
     }
 
     @Override
-    public Seat joinedWithRestarts(InstanceSpec spec, SubscriptionService.Subscription subscription) {
-        if (spec.canRestart())
-            lane.execute(() -> {
-                if (!servesRestartable) checkUpgraded();
-                servesRestartable = true;
-            });
-        return seat(spec, subscription, true);
+    public Voters with(ClientTraits traits) {
+        return (spec, subscription) -> seat(spec, subscription, traits);
     }
 
     /** Until all nodes are upgraded, the instance counts as lost like any other that disconnects. */
@@ -163,7 +161,9 @@ public final class RolloutNode implements Voters {
         checkFeature(
                 ClusterFeature.DEPARTURES,
                 available -> controller.setRules(new ClusterRules(
-                        available, keyspace.compatibilityLevel().enables(Behavior.SILENCE_REFUSES))));
+                        available,
+                        keyspace.compatibilityLevel().enables(Behavior.SILENCE_REFUSES),
+                        agent.countsStarts())));
     }
 
     /** Finds out whether all nodes have a feature, and passes the result on in the lane. */
@@ -177,17 +177,26 @@ public final class RolloutNode implements Voters {
         });
     }
 
-    private Seat seat(InstanceSpec spec, SubscriptionService.Subscription subscription, boolean knowsRestarts) {
+    private Seat seat(InstanceSpec spec, SubscriptionService.Subscription subscription, ClientTraits traits) {
         long id = subscriptionIds.incrementAndGet();
         InstanceRef instance = new InstanceRef(spec.application(), spec.id());
         RolloutAgent.LocalSubscription local =
-                new RolloutAgent.LocalSubscription(spec.environment(), instance, subscription, knowsRestarts);
+                new RolloutAgent.LocalSubscription(spec.environment(), instance, subscription, traits);
         lane.execute(() -> {
+            if (spec.canRestart() && !servesRestartable) {
+                servesRestartable = true;
+                checkUpgraded();
+            }
             agent.joined(id, local);
             if (!rollouts.isEmpty()) settleSoon();
         });
+        return createSeat(id, local);
+    }
+
+    private Seat createSeat(long id, RolloutAgent.LocalSubscription local) {
         return new Seat() {
             private final AtomicInteger queued = new AtomicInteger();
+            private volatile boolean orderly;
 
             @Override
             public boolean offer(Answer answer) {
@@ -213,15 +222,21 @@ public final class RolloutNode implements Voters {
                 });
             }
 
+            private void noteKill() {
+                if (!orderly) agent.killed(local);
+                settleSoon();
+            }
+
             @Override
             public void departed() {
+                orderly = true;
                 lane.execute(() -> noteDeparture(local));
             }
 
             @Override
             public void left() {
                 lane.execute(() -> {
-                    agent.left(id);
+                    if (agent.left(id)) later(this::noteKill, DEPARTURE_MILLIS);
                     if (!rollouts.isEmpty()) settleSoon();
                 });
             }
@@ -267,6 +282,10 @@ public final class RolloutNode implements Voters {
             agent.settle();
             metrics.running(rollouts.all().size());
             if (recordsChanged) countMemory();
+            if (recordsChanged
+                    && rollouts.all().values().stream()
+                            .anyMatch(each -> each.record().plan().restarts().isRequested()))
+                checkFeature(ClusterFeature.COUNTED_STARTS, agent::setCountsStarts);
             if (recordsChanged && servesRestartable) checkUpgraded();
             recordsChanged = false;
             if (!toMove) return;

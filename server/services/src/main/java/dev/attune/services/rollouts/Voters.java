@@ -2,6 +2,7 @@ package dev.attune.services.rollouts;
 
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.services.subscribe.SubscriptionService;
 
 /** The registry of subscriptions that take part in rollouts. Thread-safe; never blocks. */
@@ -28,6 +29,11 @@ public interface Voters {
 
     /** Returns the same voters for a client that understands the directive {@code DRY_RUN}. */
     default Voters withDryRuns() {
+        return this;
+    }
+
+    /** Returns the same voters for a client with these traits. */
+    default Voters with(ClientTraits traits) {
         return this;
     }
 

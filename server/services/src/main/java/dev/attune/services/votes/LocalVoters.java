@@ -8,6 +8,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.write.NodeTally;
 import dev.attune.services.instances.VoterPresence;
 import dev.attune.services.rollouts.Voters;
@@ -145,6 +146,11 @@ public final class LocalVoters {
         @Override
         public Voters withDryRuns() {
             return new Registration(local, rollouts, true);
+        }
+
+        @Override
+        public Voters with(ClientTraits traits) {
+            return new Registration(local, rollouts.with(traits), knowsDryRuns);
         }
 
         private Seat seat(Voter voter, Seat inRollouts) {

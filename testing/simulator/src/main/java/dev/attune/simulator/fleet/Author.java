@@ -78,7 +78,10 @@ final class Author {
         fleet.time().after(chance.between(1_000, fleet.options().gap() * 2), () -> {
             if (fleet.isHealed() || begun >= fleet.options().rollouts()) return;
             SimRolloutNode node = fleet.any(chance);
-            if (node != null && node.board().pointer(Coordinates.FILES.get(0)) != null) begin(node);
+            // An incident is repaired by one release at a time.
+            boolean busy = fleet.options().incident()
+                    && !fleet.judge().board().running().isEmpty();
+            if (node != null && !busy && node.board().pointer(Coordinates.FILES.get(0)) != null) begin(node);
             begin();
         });
     }
@@ -107,6 +110,10 @@ final class Author {
                     .markInvalid(files.get(0).file(), files.get(0).after());
         if (fleet.options().restarts() && !(plan.strategy() instanceof Strategy.Immediate))
             plan = plan.withRestarts(new RestartPlan(RestartScope.CHANGED, 1 + chance.below(2), timeout(500, 2_000)));
+        if (fleet.options().incident()
+                && plan.restarts().isRequested()
+                && files.get(0).after() != 0
+                && chance.below(4) == 0) fleet.judge().repairs().markFatal(files.get(0));
         RolloutRecord record = RolloutRecord.created(
                 number, plan, taken ? Phase.PENDING : Phase.QUEUED, fleet.time().now() / 1_000);
         if (!free) fleet.reach().mark(RolloutMarker.QUEUED_BEHIND_ANOTHER);

@@ -13,7 +13,6 @@ import dev.attune.simulator.random.SeededRandom;
  * @param deaths how many of a thousand phases the coordinator does not survive
  * @param cuts about how long between two instances that are cut off, die or stop; 0 for never
  * @param restarts whether instances can be restarted, and rollouts restart them
- * @param harmless whether nothing happens that may fail a rollout: instances only stop in an orderly way, are replaced, or abstain
  */
 record FleetOptions(
         int servers,
@@ -26,13 +25,24 @@ record FleetOptions(
         int deaths,
         long cuts,
         boolean restarts,
-        boolean harmless) {
+        Climate climate) {
+    /** What goes wrong in a world. */
+    enum Climate {
+        /** Every fault. */
+        HOSTILE,
+        /** Nothing that may fail a rollout: instances only stop in an orderly way, are replaced, or abstain. */
+        HARMLESS,
+        /** The fleet is broken, and releases repair it; see {@link RepairInvariants}. */
+        INCIDENT
+    }
+
     private static final int[] SERVERS = {1, 3, 3, 3, 3, 3, 3, 5};
 
-    static FleetOptions draw(SeededRandom chance, boolean restarts, boolean harmless) {
+    static FleetOptions draw(SeededRandom chance, boolean restarts, Climate climate) {
+        boolean harmless = climate != Climate.HOSTILE;
         int servers = SERVERS[chance.below(SERVERS.length)];
         int instances = chance.below(10) == 0 && !restarts ? (int) chance.between(11, 50) : (int) chance.between(1, 10);
-        boolean calm = chance.below(3) == 0;
+        boolean calm = chance.below(3) == 0 || climate == Climate.INCIDENT;
         return new FleetOptions(
                 servers,
                 instances,
@@ -46,6 +56,15 @@ record FleetOptions(
                         ? chance.between(20_000, 500_000)
                         : chance.below(3) == 0 ? 0 : chance.between(100_000, 1_500_000),
                 restarts,
-                harmless);
+                climate);
+    }
+
+    /** Returns whether the servers, the network and the operators cause no trouble. */
+    boolean harmless() {
+        return climate != Climate.HOSTILE;
+    }
+
+    boolean incident() {
+        return climate == Climate.INCIDENT;
     }
 }

@@ -42,9 +42,9 @@ public final class FleetSimulation {
         // So that a seed's cluster is not that of the same seed in the other world.
         chance = new SeededRandom(SeededRandom.mix(seed + 0x726f6c6c6f7574L));
         trace = new RunTrace(time, lines);
-        options = FleetOptions.draw(chance.split(), seed % 4 == 0, seed % 5 == 2);
+        options = FleetOptions.draw(chance.split(), seed % 4 == 0, chooseClimate(seed));
         if (lines != null) lines.accept("seed " + seed + ": " + options);
-        judge = new RolloutChecker(STORE, reach, instances, options.harmless());
+        judge = new RolloutChecker(STORE, reach, instances, options);
         Parts watched = new Parts() {
             @Override
             public Applier applier(int number, Applier store) {
@@ -68,6 +68,11 @@ public final class FleetSimulation {
         fleet.instances().addAll(instances);
         author = new Author(fleet, chance.split());
         directory = new SimDirectory(fleet, chance.split());
+    }
+
+    private static FleetOptions.Climate chooseClimate(long seed) {
+        if (seed % 20 == 4) return FleetOptions.Climate.INCIDENT;
+        return seed % 5 == 2 ? FleetOptions.Climate.HARMLESS : FleetOptions.Climate.HOSTILE;
     }
 
     /** Runs one seed with the real parts. */
@@ -156,8 +161,9 @@ public final class FleetSimulation {
             if (fleet.isHealed()) return;
             Instance victim = drawn.one(instances);
             int kind = drawn.below(options.harmless() ? 8 : 20);
-            if (kind == 0) instances.forEach(Instance::stop);
-            else if (kind < 8) victim.stop();
+            if (options.incident()) victim.killIfBroken();
+            else if (kind == 0) instances.forEach(Instance::redeploy);
+            else if (kind < 8) victim.redeploy();
             else if (kind < 12) victim.crash();
             else victim.cutOff(drawn.heavyTail(100_000, 3_000_000));
             cut(drawn);

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One machine of the fleet: a process that comes and goes, its disk, its connection, and what it does wrong. */
 final class Instance implements Participant.Program {
+    // Longer than every timeout of a rollout.
+    private static final long OUTAGE = 25_000_000;
+
     private final FleetState fleet;
     private final SeededRandom chance;
     private final int number;
@@ -25,6 +28,7 @@ final class Instance implements Participant.Program {
     private boolean cutOff;
     private boolean returned;
     private int life;
+    private int stopsSinceReady;
     private long diskBusyUntil;
 
     Instance(FleetState fleet, SeededRandom chance, int number, InstanceFault temper) {
@@ -45,6 +49,10 @@ final class Instance implements Participant.Program {
 
     boolean isUp() {
         return process != null;
+    }
+
+    boolean isNewProcess() {
+        return isRestartable() && startedWith() == null;
     }
 
     boolean isConnected() {
@@ -78,6 +86,17 @@ final class Instance implements Participant.Program {
     }
 
     void crash() {
+        crashFor(chance.heavyTail(30_000, 3_000_000));
+    }
+
+    /** Kills a process that still runs with outdated values, as a failed liveness probe does. It may stay away for long. */
+    void killIfBroken() {
+        Map<Coordinate, Long> started = startedWith();
+        if (started == null || started.equals(inForce()) || chance.below(2) == 0) return;
+        crashFor(chance.below(2) == 0 ? OUTAGE : 100_000);
+    }
+
+    private void crashFor(long span) {
         if (process == null) return;
         process = null;
         int of = ++life;
@@ -88,13 +107,19 @@ final class Instance implements Participant.Program {
             ref = new InstanceRef("orders", "i" + number + "-" + incarnation);
             fleet.reach().mark(RolloutMarker.CAME_BACK_AS_ANOTHER);
         }
-        fleet.time().after(chance.heavyTail(30_000, 3_000_000), () -> {
+        fleet.time().after(span, () -> {
             if (life == of) start();
         });
     }
 
+    /** Stops for a deployment. Stopping one start after another is a crash loop, which a harmless world does not have. */
+    void redeploy() {
+        if (fleet.options().harmless() && isRestartable() && isConnected() && ++stopsSinceReady > 3) return;
+        stop();
+    }
+
     /** Stops in an orderly way, as in a deployment. It is then started again, or replaced. */
-    void stop() {
+    private void stop() {
         fleet.trace().note(ref.id(), "stops", number, life);
         if (isConnected()) Objects.requireNonNull(session).depart();
         // Without a connection it cannot say that it stops, which is a crash.
@@ -119,7 +144,7 @@ final class Instance implements Participant.Program {
     /** Ends its troubles; what it cannot help doing it goes on with. */
     void heal() {
         cutOff = false;
-        start();
+        if (!fleet.options().incident()) start();
     }
 
     void closed(SimSession ended) {
@@ -180,7 +205,7 @@ final class Instance implements Participant.Program {
     }
 
     private boolean isRestartable() {
-        return fleet.options().restarts() && number % 5 != 4;
+        return fleet.options().incident() || (fleet.options().restarts() && number % 5 != 4);
     }
 
     /** Returns the releases that the running process has started with; null if that does not matter. */
@@ -191,6 +216,10 @@ final class Instance implements Participant.Program {
     /** An instance that cannot use a release finds that out only when it starts. It does not always report it. */
     private void startWith(Participant own, SimSession from, InstanceMessage.Update update) {
         if (update.revision() < disk.revision()) return;
+        if (fleet.judge().repairs().killsStart(ref, update.state())) {
+            crashFor(chance.between(300_000, 600_000));
+            return;
+        }
         if (temper == InstanceFault.TURNING
                 && update.state().entrySet().stream().anyMatch(each -> drawn(each.getKey(), each.getValue()))) {
             if (chance.below(3) > 0) {
@@ -202,9 +231,12 @@ final class Instance implements Participant.Program {
             return;
         }
         own.startWith(update);
+        fleet.judge().repairs().started(update.state());
         int of = life;
         fleet.time().after(chance.between(10_000, 150_000), () -> {
-            if (life == of) own.ready();
+            if (life != of) return;
+            stopsSinceReady = 0;
+            own.ready();
         });
     }
 
@@ -212,7 +244,8 @@ final class Instance implements Participant.Program {
     public void restart(long rollout) {
         fleet.judge().stopsFor(this, rollout);
         int of = life;
-        fleet.time().after(chance.between(1_000, 50_000), () -> {
+        boolean hangs = fleet.options().incident() && !fleet.isHealed() && chance.below(5) == 0;
+        fleet.time().after(hangs ? OUTAGE : chance.between(1_000, 50_000), () -> {
             if (life != of) return;
             if (isConnected()) stop();
             else crash();

@@ -10,8 +10,10 @@ import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.judge.Invariant;
 import dev.attune.simulator.reach.MarkerCoverage;
 import dev.attune.simulator.reach.RolloutMarker;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that instances restart only in their turn, and that a rollout commits only after successful restarts (R12). */
@@ -19,6 +21,8 @@ final class RestartInvariants {
     private final Board board;
     private final MarkerCoverage reach;
     private final List<Instance> fleet;
+    // A directive can arrive after its target was dropped.
+    private final Set<String> turns = new HashSet<>();
 
     RestartInvariants(Board board, MarkerCoverage reach, List<Instance> fleet) {
         this.board = board;
@@ -38,6 +42,7 @@ final class RestartInvariants {
                 && target.progress().reason().contains("unexpectedly"))
             reach.mark(RolloutMarker.UNEXPECTED_RESTART_NOTICED);
         if (state != InstanceState.RESTARTING) return;
+        turns.add(record.number() + " " + instance);
         if (record.phase().isUndo()) reach.mark(RolloutMarker.RESTARTED_IN_ROLLBACK);
         require(before == InstanceState.RESTART_PENDING, instance + " restarts although it was " + before);
         long restarting = targets(record.number()).values().stream()
@@ -52,7 +57,7 @@ final class RestartInvariants {
     void checkStop(InstanceRef instance, long rollout) {
         Target target = targets(rollout).get(instance);
         require(
-                target != null && target.progress().restarted(),
+                target != null && turns.contains(rollout + " " + instance),
                 instance + " stops without its turn in rollout " + rollout);
     }
 

@@ -49,6 +49,7 @@ final class RolloutChecker {
     private final RolloutInvariants ends;
     private final RestartInvariants restarts;
     private final OutcomeInvariants outcomes;
+    private final RepairInvariants repairs;
     private final Set<InstanceRef> failedStarts = new HashSet<>();
     private final List<Instance> fleet;
     private final Map<Coordinate, Set<Long>> decided = new TreeMap<>(Coordinates.ORDER);
@@ -61,12 +62,13 @@ final class RolloutChecker {
 
     private record Said(InstanceRef instance, long rollout, long step, Answer.Kind kind) {}
 
-    RolloutChecker(StoreOptions options, MarkerCoverage reach, List<Instance> fleet, boolean harmless) {
+    RolloutChecker(StoreOptions options, MarkerCoverage reach, List<Instance> fleet, FleetOptions world) {
         this.reach = reach;
         this.fleet = fleet;
         restarts = new RestartInvariants(board, reach, fleet);
         ends = new RolloutInvariants(board, reach, fleet, diskLost);
-        outcomes = new OutcomeInvariants(board, reach, harmless);
+        outcomes = new OutcomeInvariants(board, reach, world.harmless() && !world.incident());
+        repairs = new RepairInvariants(board, reach, world.incident());
         store = Store.open(new InMemoryRevisionStore(), options);
         hub = new WatchHub(store);
         hub.open(new WatchSpec(KeyRange.all(), 1, false, true, true, false, 0), message -> {
@@ -78,6 +80,10 @@ final class RolloutChecker {
     /** What is committed, as of the newest entry that any server has applied. */
     Board board() {
         return board;
+    }
+
+    RepairInvariants repairs() {
+        return repairs;
     }
 
     OutcomeInvariants outcomes() {
@@ -188,6 +194,7 @@ final class RolloutChecker {
         if (former == null) return;
         ends.requirePointers(former, next);
         outcomes.checkMove(former, next);
+        repairs.checkMove(former, next);
         ends.judge(former, next);
         if (next.phase() == Phase.COMMITTED) restarts.checkCommit(next);
         if (next.phase() == Phase.STAGE) requireRadius();
@@ -207,6 +214,9 @@ final class RolloutChecker {
             throw new BrokenInvariant(Invariant.TOTALS_ADD_UP, what + " after " + record.phase());
         if (target.progress().step() != record.step())
             throw new BrokenInvariant(Invariant.STEP_FENCED, what + " while the record is at step " + record.step());
+        if (former != null
+                && target.progress()
+                        .equals(former.progress().withStarts(target.progress().starts(), record.step()))) return;
         Answer.Kind claimed =
                 switch (target.progress().state()) {
                     case OFFERED, RESTARTING -> null;
@@ -244,7 +254,10 @@ final class RolloutChecker {
         if (target.progress().state() == InstanceState.REVERTED)
             return restarting && said.contains(new Said(instance, record.number(), record.step(), Answer.Kind.APPLIED));
         return target.progress().state() == InstanceState.FAILED
-                && (restarting || before == InstanceState.RESTART_PENDING || failedStarts.contains(instance));
+                && (restarting
+                        || target.progress().starts() > 0
+                        || before == InstanceState.RESTART_PENDING
+                        || failedStarts.contains(instance));
     }
 
     // ---- the fleet

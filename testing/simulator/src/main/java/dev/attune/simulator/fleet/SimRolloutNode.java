@@ -8,7 +8,9 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
+import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.agent.Agent;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.agent.InstanceWrite;
 import dev.attune.rollout.agent.PendingDirective;
 import dev.attune.rollout.plan.FileMove;
@@ -121,6 +123,7 @@ final class SimRolloutNode {
         life = begun;
         rollouts = new ActiveRollouts();
         agent = new Agent(rollouts);
+        agent.setCountsStarts(true);
         board = new Board();
         CommandResult read = fleet.centre().read(number, Operation.Range.of(EVERYTHING));
         revision = read.revision();
@@ -231,7 +234,13 @@ final class SimRolloutNode {
         if (!isAlive() || fleet.centre().isPaused(number)) return null;
         SimSession session = new SimSession(fleet.time(), chance.split(), fleet.newSession(), this, instance);
         sessions.put(session.id(), session);
-        agent.subscribed(session.id(), "prod", instance.ref(), fleet.options().restarts());
+        agent.subscribed(
+                session.id(),
+                "prod",
+                instance.ref(),
+                fleet.options().restarts()
+                        ? new ClientTraits(RestartScope.PENDING, instance.isNewProcess())
+                        : ClientTraits.PLAIN);
         boolean targeted =
                 rollouts.all().values().stream().anyMatch(each -> each.targets().containsKey(instance.ref()));
         if (!targeted && !rollouts.isEmpty()) fleet.reach().mark(RolloutMarker.LATE_JOINER);
@@ -241,7 +250,7 @@ final class SimRolloutNode {
 
     void closed(SimSession session) {
         if (sessions.remove(session.id()) == null) return;
-        agent.unsubscribed(session.id());
+        if (agent.unsubscribed(session.id())) agent.killed("prod", session.ref());
         advance();
     }
 

@@ -54,6 +54,12 @@ public enum Invariant {
     INVALID_IS_REFUSED,
     /** A valid release failed although nothing happened but orderly stops and abstentions (R15). */
     STOPS_ARE_HARMLESS,
+    /** A repair with which an instance had restarted was rolled back because of a process that never ran it (R12). */
+    REPAIR_STAYS,
+    /** A rollout went on although a release got the same instance killed at start after start (R12). */
+    CRASH_LOOP_ENDS,
+    /** A rollout with restarts committed although no process had started with its release (R12). */
+    SOMEBODY_RAN_IT,
     /** A rollout left out an instance that was connected to a node with a lease (R11). */
     EVERY_INSTANCE_ASKED,
     /** A target has no terminal state at the end, or a second one (R9). */

@@ -59,6 +59,8 @@ public enum RolloutMarker {
     COMMITTED_AFTER_RESTARTS("a rollout committed after it restarted instances"),
     START_FAILURE_REPORTED("an instance reported a failed start"),
     RESTARTED_IN_ROLLBACK("a rollback restarted an instance"),
+    REPAIRED_DESPITE_LOSSES("a repair committed although broken instances died or hung"),
+    CRASH_LOOP_ROLLED_BACK("a release that got each start killed was rolled back"),
     RESTART_TIMED_OUT("a restarted instance did not come back in time"),
     UNEXPECTED_RESTART_NOTICED("a new process of a canary failed its stage"),
     COORDINATOR_DIED_DURING_RESTART("the leader died while an instance was restarting");

@@ -151,7 +151,7 @@ enum FleetMutant {
                                     around.verdict(),
                                     around.restartMillis(),
                                     around.votedMillis(),
-                                    new ClusterRules(true, false)));
+                                    new ClusterRules(true, false, true)));
                 }
             },
             Invariant.INVALID_IS_REFUSED),

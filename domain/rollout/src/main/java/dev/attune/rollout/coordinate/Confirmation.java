@@ -1,0 +1,68 @@
+package dev.attune.rollout.coordinate;
+
+import dev.attune.model.rollout.RestartScope;
+import dev.attune.rollout.record.InstanceProgress;
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetPlacement;
+import dev.attune.rollout.rules.FleetRules;
+import dev.attune.rollout.rules.RolloutReasons;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Ends a rollout after the switch. It commits only when the release runs, so an application that has lost its targets needs new ones. */
+final class Confirmation {
+    private Confirmation() {}
+
+    /** Asks the instances that have connected since for a missing confirmation, and rolls back if none comes in time. */
+    static Optional<Transition> require(Rollout rollout, CoordinatorInput input) {
+        Set<String> lost = FleetRules.listLostApplications(rollout);
+        if (lost.isEmpty()) return Optional.empty();
+        if (FleetRules.needsStart(rollout)) {
+            if (input.elapsedMillis() < rollout.record().plan().restarts().timeoutMillis())
+                return enrol(rollout, lost, input);
+        } else {
+            Optional<Transition> added = Coordinator.addTargets(rollout, input);
+            if (added.isPresent() || input.elapsedMillis() < FleetRules.RECONNECTION_MILLIS) return added;
+        }
+        String why = "no instance of " + String.join(", ", lost)
+                + " confirmed the release; those that accepted it crashed, hung or disconnected";
+        return Optional.of(Moves.back(rollout, why, input.nowMillis()));
+    }
+
+    /** Returns the last transition, unless a confirmation is missing. Call it only when every target has responded. */
+    static Optional<Transition> end(Rollout rollout, CoordinatorInput input) {
+        if (!FleetRules.listLostApplications(rollout).isEmpty()) return Optional.empty();
+        RolloutRecord record = rollout.record();
+        String why = RolloutReasons.join(record.reason(), RolloutReasons.describeGaps(rollout));
+        boolean futile = record.plan().onlyRestarts()
+                && record.plan().restarts().scope() == RestartScope.ALL
+                && rollout.targets().values().stream()
+                        .noneMatch(each -> each.progress().restarted());
+        return Optional.of(
+                futile
+                        ? Moves.back(rollout, RolloutReasons.join("no instance was restarted", why), input.nowMillis())
+                        : Moves.end(rollout, Phase.COMMITTED, why, input.nowMillis()));
+    }
+
+    private static Optional<Transition> enrol(Rollout rollout, Set<String> applications, CoordinatorInput input) {
+        List<InstanceChange> changes = new ArrayList<>();
+        for (InstanceRef each : input.concerned()) {
+            Target known = rollout.targets().get(each);
+            if (!applications.contains(each.application())
+                    || input.absentMillis().containsKey(each)) continue;
+            if (known != null && !FleetRules.mayReturn(known.progress())) continue;
+            InstanceProgress offered = new InstanceProgress(
+                            InstanceState.OFFERED, "", rollout.record().step(), input.nowMillis())
+                    .withPlacement(TargetPlacement.INITIAL.withPlace(TargetPlacement.LAST));
+            changes.add(new InstanceChange(each, offered, known == null ? 0 : known.revision()));
+        }
+        return input.rules().dropsTargets() ? Moves.mark(changes) : Optional.empty();
+    }
+}

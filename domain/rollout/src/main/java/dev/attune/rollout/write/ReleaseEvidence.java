@@ -114,6 +114,8 @@ public final class ReleaseEvidence {
             if (kept.isPresent())
                 return Answer.to(directive, Answer.Kind.FAILED, kept.get().reason());
         }
+        // A deleted file leaves no status, so only that of another file can outweigh the response.
+        if (effect.after().files().isEmpty() && !effect.isEmpty()) return said;
         return Answer.to(directive, Answer.Kind.APPLIED, Answer.describeInactive(changed));
     }
 

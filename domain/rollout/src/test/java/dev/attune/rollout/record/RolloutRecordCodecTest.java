@@ -26,6 +26,7 @@ final class RolloutRecordCodecTest {
             Samples.immediate(),
             Samples.plan(new Strategy.Checked(1, 2, 3, true)),
             Samples.plan(new Strategy.Checked(4, 5, 6, false)),
+            Samples.plan(new Strategy.Checked(4, 5, 6, true).afterVote(List.of("billing", "orders"))),
             new RolloutPlan(
                     List.of(new FileMove(Samples.FILE, 3, 0)),
                     new Strategy.Immediate(1, 2),

@@ -54,12 +54,17 @@ final class WriteTurns {
 
     /** Waits until the record of an earlier write changes. */
     void awaitRecord(StoreView view, Bytes record) {
-        throw awaitChange(view, record, false) ? view.outdated() : FilePlanner.refuseAsBusy();
+        endAttempt(view, awaitChange(view, record, false));
     }
 
     /** Waits for a write of this node that is still collecting its votes. */
     static void awaitLocal(StoreView view, CompletableFuture<Boolean> earlier) {
-        throw await(view, earlier, TURN_MILLIS) ? view.outdated() : FilePlanner.refuseAsBusy();
+        endAttempt(view, await(view, earlier, TURN_MILLIS));
+    }
+
+    private static void endAttempt(StoreView view, boolean retry) {
+        if (retry) throw view.outdated();
+        throw FilePlanner.refuseAsBusy();
     }
 
     private static Optional<Bytes> findOpenWrite(ReleaseGate.AdmittedPlan plan) {

@@ -24,6 +24,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.wire.Encoder;
+import dev.attune.rollout.write.VoterRoster;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
@@ -223,7 +224,50 @@ final class InstanceDirectoryTest {
     }
 
     @Test
+    void lastVoterThatLosesItsConnection_staysAnnouncedWhileItIsExpected() {
+        presence = VoterPresence.CONNECTED;
+        InstanceRegistry.Entry voter = second.connect("b", 1).get(0);
+        advance(1);
+        presence = VoterPresence.RECONNECTING;
+        voter.left();
+        advance(1);
+        assertThat(readRoster(first).applications()).containsExactly("orders");
+        presence = VoterPresence.NONE;
+        advance(1);
+        assertThat(read(InstanceSummary.ALL)).isEmpty();
+    }
+
+    @Test
+    void votersOfAStoppedNode_areExpectedElsewhere_andAfterItsRestart() {
+        presence = VoterPresence.CONNECTED;
+        second.connect("b", 2);
+        advance(1);
+        second.announcer.withdraw().join();
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of("orders")));
+
+        presence = VoterPresence.NONE;
+        Node restarted = new Node("n2");
+        advance(1);
+        advance(InstanceWriteQueue.RECONNECT_MILLIS - 1);
+        assertThat(readRoster(restarted).applications()).containsExactly("orders");
+        advance(1);
+        assertThat(readRoster(restarted).applications()).isEmpty();
+    }
+
+    @Test
+    void instancesThatDoNotVote_areNotExpected() {
+        second.connect("b", 1);
+        advance(1);
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of("n2", Set.of()), Set.of()));
+    }
+
+    private static VoterRoster readRoster(Node node) {
+        return node.directory.readRoster(new InstanceScope("prod", "orders")).join();
+    }
+
+    @Test
     void stoppedNode_isNotMissed() {
+        presence = VoterPresence.CONNECTED;
         second.connect("b", 2);
         advance(1);
         second.announcer.withdraw().join();

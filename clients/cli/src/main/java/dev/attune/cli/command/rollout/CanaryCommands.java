@@ -5,6 +5,7 @@ import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.files.GrayRuleList;
 import dev.attune.api.files.GrayRuleRequest;
 import dev.attune.api.files.PublishResponse;
+import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
@@ -231,14 +232,12 @@ public final class CanaryCommands {
                     .addTo(path(argument.file(), rule).resolve("promote"))
                     .flag("force", force)
                     .queryUnlessEmpty("message", message.text());
-            JsonNode done = context.client().call(ApiRequest.of("POST", path));
+            ApiClient client = context.client();
+            JsonNode done = client.call(ApiRequest.of("POST", path));
             context.answer(
                     done,
                     () -> "all instances get the content of rule " + rule
-                            + context.client()
-                                    .delivery()
-                                    .map(applied -> "; " + applied)
-                                    .orElse(""));
+                            + client.delivery().map(applied -> "; " + applied).orElse(""));
             return 0;
         }
     }

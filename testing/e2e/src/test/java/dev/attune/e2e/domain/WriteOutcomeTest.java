@@ -1,0 +1,166 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
+import dev.attune.facades.apollo.Apollo;
+import dev.attune.facades.nacos.Nacos;
+import dev.attune.harness.rest.RestClient;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.facade.ForeignProtocol;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A write has one outcome, whatever happens while it is open, and every kind of writer gets it. */
+final class WriteOutcomeTest extends VotingFixture {
+    @Override
+    ForeignProtocol[] protocols() {
+        return new ForeignProtocol[] {new Nacos(), new Apollo()};
+    }
+
+    @Test
+    void slowFailure_isNotHiddenByTheWriteOfAnotherFile() throws Exception {
+        connect("i1", new SlowApplier());
+        var failing = startOpenWrite();
+        putAsync("other.properties?strategy=immediate", "note=1").join();
+        assertThat(failing.join().statusCode()).isEqualTo(202);
+        write("source/app.properties", "size=9\n");
+        assertThat(ok("apply " + environment + "/orders source --dry-run")).contains("1 in a rollout");
+        unblocked.countDown();
+
+        assertThat(exits(9, "rollout watch " + environment + " 1")).contains("no connection left");
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, 2, size=1 other=2", "size, 9, size=9"})
+    void urgentWrite_keepsOnlyItsOwnValues_andIsFinal(String key, String value, String content) {
+        connect("i1", new SlowApplier());
+        var failing = startOpenWrite();
+        node.cli().run("", "set", file, key, value, "--strategy", "immediate");
+        unblocked.countDown();
+
+        assertThat(failing.join().statusCode()).isIn(202, 412);
+        assertThat(exits(9, "rollout watch " + environment + " 1")).contains("replaced it");
+        assertThat(ok("get " + file).strip().replace('\n', ' ')).isEqualTo(content);
+    }
+
+    @Test
+    @DisplayName("R13: a process that starts with the release does not confirm it")
+    void writeWhoseOnlyVoterEnds_isRolledBack() throws Exception {
+        Config voter = connect("i1", new SlowApplier());
+        startOpenWrite();
+        assertThat(rest().send(
+                                "DELETE",
+                                "/api/v1/envs/" + environment + "/apps/orders/files/app.properties/releases/2",
+                                "")
+                        .statusCode())
+                .as("purge")
+                .isIn(412, 429);
+        voter.close();
+        Config successor = connect("i1", new Pool());
+
+        await().forever().until(() -> successor.getString("size", "").equals("1"));
+        assertThat(exits(9, "rollout watch " + environment + " 1")).contains("no instance of orders");
+    }
+
+    @Test
+    void canaryRelease_takesTheVote_unlessItIsForced() {
+        unblocked.countDown();
+        connect("i1", new SlowApplier());
+
+        assertThat(releaseCanary("size=bad", 1, "")).contains("Nothing was published", "size must be a number");
+        assertThat(releaseCanary("size=9", 1, "")).contains("rolled back", "no connection left");
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+        assertThat(releaseCanary("size=2", 0, "")).contains("applied on 1 of 1 instances");
+        releaseCanary("size=bad", 0, " --force");
+        assertThat(ok("get " + file)).startsWith("size=bad");
+    }
+
+    @Test
+    void slowSdkWrite_namesItsRolloutAtTheDeadline_orGetsTheOutcomeBefore() {
+        connect("i1", new SlowApplier());
+        var patient = publish(Duration.ofHours(1));
+        await().forever()
+                .until(() ->
+                        node.cli().run("", "rollout", "show", environment, "1").code() == 0);
+        unblocked.countDown();
+        assertThatThrownBy(patient::join).hasMessageContaining("rolled back");
+
+        unblocked = new CountDownLatch(1);
+        assertThatThrownBy(publish(Duration.ofSeconds(15))::join)
+                .hasMessageContaining("attune rollout watch " + environment + " 2")
+                .hasMessageNotContaining("deadline");
+    }
+
+    @Test
+    void nacosWrite_succeedsWhileAnInstanceStillAppliesIt() throws Exception {
+        connect("i1", new SlowApplier());
+        String query = "group=orders&dataId=app.properties&content=size%3D9&tenant=" + environment + "&accessToken="
+                + node.cli().token();
+
+        assertThat(RestClient.of(node.facade(0)).call("POST", "/nacos/v1/cs/configs?" + query, ""))
+                .isEqualTo("true");
+        assertThat(ok("get " + file)).startsWith("size=9");
+    }
+
+    @Test
+    void apolloRelease_succeedsWhileAnInstanceStillAppliesIt() throws Exception {
+        connect("i1", new SlowApplier());
+        RestClient apollo = rest().at(node.facade(1));
+        String namespace = "/openapi/v1/envs/" + environment + "/apps/orders/clusters/default/namespaces/app";
+        apollo.call("PUT", namespace + "/items/size", "{\"value\": \"9\"}");
+
+        assertThat(apollo.json("POST", namespace + "/releases", "{\"releaseTitle\": \"new\"}")
+                        .at("/configurations/size")
+                        .asText())
+                .isEqualTo("9");
+    }
+
+    @Test
+    void writeWhoseCallerHasGone_isNotPublished() {
+        connect("i1", new SlowVoter());
+        publish(Duration.ofHours(1));
+        await().forever().until(() -> countWaiting() == 1);
+        clients.get(1).close();
+        await().forever().until(() -> countWaiting() == 0);
+
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+        assertThat(ok("audit list --target " + environment + "/orders")).doesNotContain("file.refused");
+    }
+
+    private CompletableFuture<HttpResponse<String>> startOpenWrite() {
+        var response = putAsync("app.properties", "size=9\n");
+        await().forever().until(() -> ok("get " + file).equals("size=9\n"));
+        return response;
+    }
+
+    private String releaseCanary(String content, int exitCode, String options) {
+        node.ok(content, "canary", "set", file, "trial", "--label", "zone=none", "-f", "-");
+        return exits(exitCode, "canary release " + file + " trial" + options);
+    }
+
+    private CompletableFuture<?> publish(Duration timeout) {
+        AttuneClient client = AttuneClient.builder()
+                .endpoints(node.cli().endpoints())
+                .token(node.cli().token())
+                .callTimeout(timeout)
+                .build();
+        clients.add(client);
+        return client.files()
+                .publish(
+                        new Coordinate(environment, "orders", Coordinate.DEFAULT_CLUSTER, "app.properties"),
+                        Bytes.utf8("size=9"),
+                        "");
+    }
+}

@@ -5,6 +5,7 @@ import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.rules.RolloutReasons;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,18 @@ public final class RolloutLog {
                 plan.author(),
                 nameFiles(plan),
                 reason.replace('"', '\'').replaceAll("\\p{Cntrl}", " "));
+    }
+
+    /** Logs the outcome of the write that a rollout has delivered, whether the coordinator or an urgent write has ended it. */
+    static void logEnd(RolloutRecord ended) {
+        if (!ended.plan().isDirect()) return;
+        String outcome =
+                switch (ended.phase()) {
+                    case COMMITTED -> "applied";
+                    case ABORTED -> "refused";
+                    default -> "rolled-back";
+                };
+        logWrite(outcome, ended.plan(), RolloutReasons.join("rollout " + ended.number(), ended.reason()));
     }
 
     static void logMove(RolloutRecord before, RolloutRecord next) {

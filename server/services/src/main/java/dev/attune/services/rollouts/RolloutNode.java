@@ -17,6 +17,7 @@ import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
@@ -362,11 +363,14 @@ public final class RolloutNode implements Voters {
     }
 
     private void changed(Event event) {
+        int active = rollouts.all().size();
         rollouts.changed(event).ifPresent(address -> {
             if (address instanceof RolloutKeys.Address.OfRecord) recordsChanged = true;
             else targetsChanged = true;
             agent.changed(address);
         });
+        if (rollouts.all().size() < active && !event.isDelete() && leading.getAsBoolean())
+            RolloutLog.logEnd(RolloutRecordCodec.decodeRecord(event.keyValue().value()));
     }
 
     private void handle(WatchInbox from, WatchMessage message) {

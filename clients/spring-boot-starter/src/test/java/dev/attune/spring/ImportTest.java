@@ -186,6 +186,7 @@ class ImportTest {
                 Application.class,
                 Started.copiesIn(directory),
                 "attune.start.local-copies=true",
+                "attune.restart.enabled=true",
                 "logging.level.dev.attune.spring.source=INFO",
                 "attune.endpoints=" + endpoint);
         server.put("test", "failing", "application.yaml", "spring.task.execution.pool.core-size: 2");
@@ -196,6 +197,7 @@ class ImportTest {
         start.apply("127.0.0.1:1").close();
 
         assertThat(log.getAll())
+                .containsOnlyOnce("from the offline cache")
                 .containsSubsequence(
                         "Configuration of test/failing from the server: application.yaml (release 1)",
                         "Configuration of test/failing from the server: application.yaml (release 2)",

@@ -49,6 +49,8 @@ final class RestartListener implements ApplicationListener<SpringApplicationEven
     }
 
     private void prepare(AttuneConnection connection, ConfigurableApplicationContext context) {
+        // Spring Cloud repeats the event after the refresh.
+        if (context.isActive()) return;
         connection.setStarting(true);
         connection.listConfigs().forEach(Config::markStarting);
         if (!connection.isRestartable()) return;

@@ -67,7 +67,8 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
                         .forEach(source -> environment.getPropertySources().remove(source.getName()));
         if (connection.isReading()) checkSettings(connection.properties(), environment);
         connection.reads().attributeOtherReadsTo(KeyReadLog.KeyReader.STARTUP);
-        if (connection.isReading() && !connection.isClosed())
+        // Spring Cloud repeats the event after the refresh.
+        if (connection.isReading() && !connection.isClosed() && !context.isActive())
             for (String application : connection.applications())
                 LOG.info("Configuration of " + connection.properties().environment() + "/" + application
                         + describe(connection.config(application).snapshot()));

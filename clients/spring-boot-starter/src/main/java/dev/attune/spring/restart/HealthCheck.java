@@ -45,10 +45,16 @@ public final class HealthCheck implements RestartCheck {
     }
 
     @Override
-    public String describeHealth() throws InterruptedException {
+    public String describeHealth() {
         List<String> probed = probes.listRegular();
-        HealthReport report = HealthReport.read(context, probes, indicatorTimeout);
-        return new HealthBaseline(true, List.copyOf(report.down().keySet()), report.unresponsive(), probed).format();
+        try {
+            HealthReport report = HealthReport.read(context, probes, indicatorTimeout);
+            return new HealthBaseline(true, List.copyOf(report.down().keySet()), report.unresponsive(), probed)
+                    .format();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "";
+        }
     }
 
     @Override

@@ -31,6 +31,7 @@ final class FileActivator {
         Optional<String> refusal = checker.checkLive(changed);
         if (refusal.isPresent()) {
             directory.undo();
+            if (checker.isHostBroken(changed)) return ProgramEffect.blocked(refusal.get());
             return ProgramEffect.failed(refusal.get() + "; the earlier files are restored");
         }
         try {

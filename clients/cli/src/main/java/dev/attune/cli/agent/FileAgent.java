@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,6 +49,8 @@ public final class FileAgent implements ConfigParticipant {
     // The snapshot to install when a pause ends; null before the first.
     private @Nullable ConfigSnapshot latest;
     private ProgramEffect state = ProgramEffect.LIVE;
+    // Whether the last check could not judge its files.
+    private volatile boolean abstained;
     private long waitingPeriods;
     private String repairFailure = "";
 
@@ -67,6 +70,7 @@ public final class FileAgent implements ConfigParticipant {
 
     @Override
     public synchronized Optional<String> prepare(ConfigChange change) {
+        abstained = false;
         accepted = null;
         if (directory.isPaused()) return Optional.empty();
         ProgramEffect result = attempt(() -> {
@@ -82,12 +86,16 @@ public final class FileAgent implements ConfigParticipant {
 
     @Override
     public Optional<String> findAbstention() {
-        return directory.isPaused() ? Optional.of(PAUSED.detail()) : Optional.empty();
+        if (directory.isPaused()) return Optional.of(PAUSED.detail());
+        return abstained ? Optional.of(ProgramEffect.BROKEN) : Optional.empty();
     }
 
     private Optional<String> check(DirectoryPlan plan) throws IOException {
         if (plan.lockout() != null && directory.refusesLockouts()) return Optional.of(plan.lockout());
-        return checker.checkBeforeSwitch(plan);
+        Optional<String> failure = checker.checkBeforeSwitch(plan);
+        abstained = failure.isPresent() && checker.isHostBroken(plan.changed());
+        // The check after the switch then decides whether the files stay.
+        return abstained ? Optional.empty() : failure;
     }
 
     @Override
@@ -112,7 +120,7 @@ public final class FileAgent implements ConfigParticipant {
     public synchronized void revert(ConfigChange change) {
         latest = change.after();
         // After a pause, the earlier snapshot may never have been checked on this host.
-        if (directory.isPaused() || state.equals(PAUSED)) apply(change);
+        if (directory.isPaused() || state.equals(PAUSED) || state.isBlocked()) apply(change);
         else record(change, attempt(() -> restore(renderer.render(change.after()))));
     }
 
@@ -136,7 +144,7 @@ public final class FileAgent implements ConfigParticipant {
     private Function<String, KeyStatus> toStatuses(ProgramEffect result) {
         Function<String, ProgramEffect> effects = findEffects(result);
         return name -> {
-            if (result.isFailure() || result.equals(PAUSED)) return result.toStatus(name);
+            if (result.isFailure() || result.isBlocked() || result.equals(PAUSED)) return result.toStatus(name);
             if (!used.contains(name)) return new KeyStatus(name, Effect.NOT_READ, "it reaches no file on this host");
             if (result.effect() == Effect.LIVE && installed.onlyCopied().contains(name))
                 return new KeyStatus(name, Effect.UNKNOWN, "its file is written, but no template reads this key");
@@ -185,7 +193,7 @@ public final class FileAgent implements ConfigParticipant {
             accepted = null;
             if (refusal.isPresent()) return ProgramEffect.failed(refusal.get());
             ProgramEffect result = activator.activate(plan);
-            if (result.isFailure()) return result;
+            if (result.isFailure() || result.isBlocked()) return result;
             markInstalled(rendering);
             if (plan.lockout() == null || result.isPending()) return result;
             log.accept("warning: " + plan.lockout());
@@ -213,6 +221,10 @@ public final class FileAgent implements ConfigParticipant {
         if (directory.isPaused()) return state.equals(PAUSED) ? List.of() : enter(PAUSED);
         if (state.equals(PAUSED)) return resume();
         List<KeyStatus> repaired = repair();
+        if (state.isBlocked())
+            return checker.isHostBroken(directory.listManaged())
+                    ? List.of()
+                    : enter(install(Objects.requireNonNull(latest)));
         if (!repaired.isEmpty() || state.effect() != Effect.RESTART_REQUIRED || !activator.mayBeUp()) return repaired;
         // A reload that keeps failing is tried less and less often.
         if (activator.needsReload()) waitingPeriods++;
@@ -226,7 +238,7 @@ public final class FileAgent implements ConfigParticipant {
         ProgramEffect result = snapshot == null ? ProgramEffect.LIVE : install(snapshot);
         List<KeyStatus> statuses = enter(result);
         // The operator's files stay until a release works.
-        if (result.isFailure()) installed = Rendering.NONE;
+        if (result.isFailure() || result.isBlocked()) installed = Rendering.NONE;
         return statuses;
     }
 
@@ -263,7 +275,7 @@ public final class FileAgent implements ConfigParticipant {
                 .map(each -> each.getValue().source())
                 .toList();
         if (result.effect() == Effect.RESTART_REQUIRED) {
-            if (!state.isFailure()) state = result;
+            if (!state.isFailure() && !state.isBlocked()) state = result;
             outcome.postpone(sources, result::toStatus);
         }
         String detail = "modified on the host at " + Instant.now().truncatedTo(ChronoUnit.SECONDS) + "; "

@@ -13,6 +13,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -98,6 +99,10 @@ public final class ManagedDirectory implements AutoCloseable {
     /** Returns whether an agent has written files of this application here. */
     public boolean isPopulated() {
         return !managed.isEmpty();
+    }
+
+    Set<String> listManaged() {
+        return Collections.unmodifiableSet(managed);
     }
 
     /** Returns the changes that are needed for the wanted files. Fails if a file may not be written. */

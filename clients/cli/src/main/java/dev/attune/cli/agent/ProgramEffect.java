@@ -7,6 +7,13 @@ import dev.attune.model.config.KeyStatus.Effect;
 public record ProgramEffect(Effect effect, String detail) {
     static final ProgramEffect LIVE = new ProgramEffect(Effect.LIVE, "");
 
+    static final String BROKEN = "the current files of this host fail the check too";
+
+    /** Returns the result for files that were not installed, because of a fault that the host had before. */
+    static ProgramEffect blocked(String reason) {
+        return new ProgramEffect(Effect.OVERRIDDEN, BROKEN + ": " + reason);
+    }
+
     static ProgramEffect failed(String reason) {
         return new ProgramEffect(Effect.FAILED, reason);
     }
@@ -14,6 +21,10 @@ public record ProgramEffect(Effect effect, String detail) {
     /** Returns the result for files that stay in place, although the program does not use them yet. */
     static ProgramEffect waiting(String reason) {
         return new ProgramEffect(Effect.RESTART_REQUIRED, reason);
+    }
+
+    public boolean isBlocked() {
+        return effect == Effect.OVERRIDDEN && detail.startsWith(BROKEN);
     }
 
     public boolean isFailure() {

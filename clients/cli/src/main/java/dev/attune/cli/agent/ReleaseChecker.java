@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public final class ReleaseChecker {
     private static final String MOUNT = "mount -n --rbind \"$1\" \"$3\" && mount -n --rbind \"$2\" \"$1\""
             + " && cd \"$1\" && shift 3 && exec \"$@\"";
 
+    private final ManagedDirectory managed;
     private final Path directory;
     private final ShellCommand command;
     private final List<String> unshare;
@@ -42,6 +44,7 @@ public final class ReleaseChecker {
 
     /** @param unshare the command that runs its arguments in a new mount namespace */
     ReleaseChecker(ManagedDirectory directory, ShellCommand command, List<String> unshare, Consumer<String> log) {
+        this.managed = directory;
         this.directory = directory.path();
         this.command = command;
         this.unshare = unshare;
@@ -51,6 +54,16 @@ public final class ReleaseChecker {
     /** Checks the files that are in the directory now. Returns why they are invalid. */
     Optional<String> checkLive(Set<String> changed) {
         return command.run(directory, variables(directory, changed));
+    }
+
+    /** Returns whether the files that an agent has installed fail the check, so that its failure says nothing about a change. */
+    boolean isHostBroken(Set<String> changed) {
+        // A check of the changed files must not be given one that does not exist yet.
+        Set<String> existing = new TreeSet<>(changed);
+        existing.retainAll(managed.listManaged());
+        return managed.isPopulated()
+                && checkLive(existing).isPresent()
+                && checkLive(managed.listManaged()).isPresent();
     }
 
     /** Returns why a change is invalid. Empty also if that can only be decided after the switch. */
@@ -88,9 +101,10 @@ public final class ReleaseChecker {
                 && plan.writes().values().stream()
                         .anyMatch(file -> file.content().toUtf8().contains(directory + "/"));
         return mixesVersions
-                || checkLive(plan.changed())
-                        .filter(live -> isSameFailure(live, failure))
-                        .isPresent();
+                || (!managed.isPopulated()
+                        && checkLive(plan.changed())
+                                .filter(live -> isSameFailure(live, failure))
+                                .isPresent());
     }
 
     /** Times and process ids differ between runs. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ public record ShellCommand(String role, @Nullable String script, Duration timeou
     private static final int OUTPUT_BYTES_MAX = 4_096;
     private static final int REASON_LINES_MAX = 3;
     private static final long RETRY_MILLIS = 250;
+    private static final Pattern STACK_FRAME = Pattern.compile("\\s+at \\S.*");
 
     /** Adds variables to the environment of a child process and removes the credentials of this command. */
     static void setEnvironment(ProcessBuilder builder, Map<String, String> variables) {
@@ -123,7 +125,18 @@ public record ShellCommand(String role, @Nullable String script, Duration timeou
                 failure.output.lines().filter(each -> !each.isBlank()).toList();
         if (lines.size() > REASON_LINES_MAX) log.accept(failure.output);
         if (lines.isEmpty()) return reason;
+        lines = removeStackTrace(lines);
         return reason + ": "
                 + String.join(" | ", lines.subList(Math.max(0, lines.size() - REASON_LINES_MAX), lines.size()));
+    }
+
+    /** Node.js and Java print an error's message before its stack trace. Node.js first quotes the source, with a caret below it. */
+    private static List<String> removeStackTrace(List<String> lines) {
+        int start = 0;
+        for (int i = 1; i < lines.size(); i++) {
+            if (i > start && STACK_FRAME.matcher(lines.get(i)).matches()) return lines.subList(start, i);
+            if (lines.get(i).matches("\\s*\\^+")) start = i + 1;
+        }
+        return lines;
     }
 }

@@ -31,7 +31,7 @@ arguments() {
 names_config() {
   arguments "$1" | sed 's/^[^/]*=//' | {
     while read -r word; do
-      case $word in /*) path=$word ;; '' | -* | .) continue ;; *) path=/proc/$1/cwd/$word ;; esac
+      case $word in /*) path=$word ;; '' | -* | .) continue ;; *) path=$(readlink "/proc/$1/cwd")/$word ;; esac
       if [ "$path" -ef "$config" ] || [ "$path" -ef "${config%/*}" ]; then exit 0; fi
     done
     exit 1

@@ -416,6 +416,37 @@ final class FileAgentTest {
         assertThat(status("b.conf")).isEqualTo("overridden c overrides n");
     }
 
+    @Test
+    void hostWhoseCurrentFilesFailTheCheck_abstains_andCatchesUpAfterItsRepair() throws IOException {
+        Path certificate = Files.createFile(root.resolve("certificate"));
+        FileAgent agent = start("mktemp -u; test -e " + certificate + " && grep -q good $ATTUNE_CHANGED_FILES", "true");
+        release(Map.of("a.conf", "good"));
+        release(Map.of("a.conf", "good", "new.conf", "typo"));
+        assertThat(source.config().rejectedUpdate()).isPresent();
+
+        Files.delete(certificate);
+        release(Map.of("a.conf", "good too"));
+        assertThat(source.config().rejectedUpdate()).isEmpty();
+        assertThat(agent.findAbstention()).isPresent();
+        assertThat(agent.maintain()).isEmpty();
+        assertThat(conf.resolve("a.conf")).hasContent("good");
+        assertThat(status("a.conf")).startsWith("overridden the current files of this host fail the check too");
+
+        Files.createFile(certificate);
+        agent.maintain().forEach(source.config()::reportFileStatus);
+        assertThat(conf.resolve("a.conf")).hasContent("good too");
+        assertThat(status("a.conf")).isEqualTo("live ");
+    }
+
+    @Test
+    void checkThatThrows_isQuotedWithoutItsStackTrace() throws IOException {
+        start(
+                "test -e a.conf || exit 0; printf 'a.js:4\\n  throw e;\\n  ^\\n\\nError: no size\\n    at f (a.js:4)\\n    at g (a.js:7)\\n\\nNode.js v18'; exit 1",
+                null);
+        release(Map.of("a.conf", "one"));
+        assertThat(rejection()).isEqualTo("the check command exited with code 1: Error: no size");
+    }
+
     private String status(String key) {
         return source.config().keyStatuses().stream()
                 .filter(each -> each.key().equals(key))

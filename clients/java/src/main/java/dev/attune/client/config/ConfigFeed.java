@@ -69,6 +69,8 @@ final class ConfigFeed extends Stream {
     private volatile @Nullable ConfigSnapshot rejected;
     // The latest change, if applying it failed. Only the listener thread uses it.
     private @Nullable ConfigChange failedChange;
+    // Whether the latest change, which may be deferred, undoes a rollout. Only the listener thread uses it.
+    private boolean undoing;
     // Set when another update follows the latest one with no directive between them. Only the session thread replaces
     // it.
     private AtomicBoolean superseded = new AtomicBoolean();
@@ -527,13 +529,14 @@ final class ConfigFeed extends Stream {
 
     private void deliver(Notification notification) {
         ConfigChange change = restarts.takeWithDeferred(notification.change);
+        undoing = notification.back;
         if (supportsRestarts() && restarts.defer(change, rollouts.isDecided(change.before(), change.after()))) return;
         applyAndReport(new Notification(change, notification.back, notification.generation));
     }
 
     private void applyDeferred(ConfigChange change) {
         if (!closed)
-            applyAndReport(new Notification(change, false, reporter.usage().advance()));
+            applyAndReport(new Notification(change, undoing, reporter.usage().advance()));
     }
 
     /** See {@link Config#onRestart}. */

@@ -96,6 +96,10 @@ final class RestartPart {
     void respond(Directive directive, Answer answer, Consumer<Answer> say) {
         RestartCheck health = check;
         CompletableFuture<Answer> checked = CompletableFuture.completedFuture(answer);
+        if (role == SubscriptionRole.SUPERVISOR
+                && answer.kind() == Answer.Kind.RESTART_NEEDED
+                && directive.restarts().includes(RestartScope.CHANGED))
+            checked = CompletableFuture.completedFuture(Answer.needRestart(directive, Answer.SUPERVISED));
         if (health != null && directive.kind() == Directive.Kind.COMMIT && answer.kind() == Answer.Kind.RESTART_NEEDED)
             checked = callInBackground(() -> Answer.needRestart(directive, health.describeHealth()))
                     .orTimeout(BASELINE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

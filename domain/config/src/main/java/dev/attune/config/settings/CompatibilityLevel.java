@@ -84,7 +84,9 @@ public record CompatibilityLevel(int number) {
         AUTHORS_NEED_OTHERS(
                 3,
                 "The author of a commit or a promoted release cannot approve it, and no author can skip approved stages."),
-        AGENTS_TAKE_TURNS(4, "From their next start, agents with --health reload one host at a time."),
+        EXEC_SETTLES_LONGER(
+                3, "A program that attune exec has restarted must stay up for 10 or 30 seconds instead of 3."),
+        AGENTS_TAKE_TURNS(4, "From their next start, agents with --health or a preset reload one host at a time."),
         ;
 
         private final int since;

@@ -132,6 +132,88 @@ final class AgentProgramsIT {
         assertThat(edited).hasContent("return 200 two;");
     }
 
+    @Test
+    @Needs({"/usr/sbin/nginx -v", "curl"})
+    void twoNginx_takeTurns_refuseALockout_andDoNotBlockEachOther() throws Exception {
+        put("turns", "values.yaml", "status: 200");
+        put("turns", "users", "ann:{PLAIN}one");
+        put("turns", "conf.d/site.conf.attune.mustache", site("auth_basic_user_file users; return {{status}} fine;"));
+        List<Integer> ports = Ports.free(2);
+        List<Path> homes = new ArrayList<>();
+        for (int port : ports) {
+            Path home = install("nginx", port);
+            homes.add(home);
+            shell(home, "rm etc/nginx/sites-enabled/default");
+            startProgram(home, "/usr/sbin/nginx -e stderr -c " + home + "/etc/nginx/nginx.conf -g 'daemon off;'");
+            await().atMost(TIMEOUT).until(() -> Files.exists(home.resolve("run/nginx.pid")));
+            processes.add(attune.start(
+                    "agent",
+                    "prod/turns",
+                    "--dir=" + home + "/etc/nginx",
+                    "--id=host" + port,
+                    "--label=port=" + port,
+                    "--preset=nginx",
+                    "--health=curl --noproxy '*' -fsS http://127.0.0.1:" + port));
+        }
+        awaitInstances("turns", 2);
+
+        assertThat(attune.run("set", "prod/turns/values.yaml", "status", "500").text())
+                .contains("is restarting or reloading turns/host", "rolled back", "the health command");
+        assertThat(shell(
+                                directory,
+                                "grep -l '\" 500 ' " + homes.get(0) + "/var/log/nginx/access.log " + homes.get(1)
+                                        + "/var/log/nginx/access.log")
+                        .lines())
+                .hasSize(1);
+        awaitResponse(ports, "fine");
+
+        assertThat(attune.run("put", "prod/turns/users", "--secret", "--text", "ann:{PLAIN}two")
+                        .text())
+                .contains("--file-owner 'users=:www-data'");
+        for (Path home : homes) assertThat(home.resolve("etc/nginx/users")).hasContent("ann:{PLAIN}one");
+
+        Files.writeString(homes.get(0).resolve("etc/nginx/conf.d/local.conf"), "include missing.conf;");
+        assertThat(rollOut("turns", Map.of("values.yaml", "status: 201"))
+                        .path("phase")
+                        .asText())
+                .isEqualTo("COMMITTED");
+        assertThat(get(ports.get(1), "/")).contains("201 Created");
+        awaitStatus("turns", "fail the check too");
+    }
+
+    @Test
+    @Needs("/usr/sbin/haproxy -v")
+    void haproxyPreset_checksWithTheFilesAndVariablesOfTheProgram_alsoWhileItIsDown() throws Exception {
+        int port = Ports.free();
+        Path home = install("haproxy", port);
+        Path folder = home.resolve("etc/haproxy");
+        String backend = "backend b\n  http-request return content-type text/plain string ";
+        Files.writeString(
+                folder.resolve("haproxy.cfg"),
+                "frontend f\n  bind \"127.0.0.1:${WEB_PORT}\"\n  default_backend b\n",
+                StandardOpenOption.APPEND);
+        Files.writeString(Files.createDirectory(folder.resolve("conf.d")).resolve("b.cfg"), backend + "one\n");
+        RunningProcess program = startProgram(
+                home,
+                "env WEB_PORT=" + port + " NOTE=\"it's\" /usr/sbin/haproxy -W -db -f etc/haproxy/haproxy.cfg -f "
+                        + folder + "/conf.d");
+        awaitResponse(List.of(port), "one");
+        put("split", "conf.d/b.cfg", backend + "two\n");
+        processes.add(attune.start("agent", "prod/split", "--dir=" + folder, "--preset=haproxy"));
+        awaitInstances("split", 1);
+        awaitResponse(List.of(port), "two");
+        Map<String, String> typo = Map.of("conf.d/b.cfg", backend + "two words\n");
+        assertThat(rollOut("split", typo).path("phase").asText()).isEqualTo("ABORTED");
+
+        program.stop(TIMEOUT);
+        Files.writeString(
+                Files.createDirectory(home.resolve("etc/default")).resolve("haproxy"),
+                "WEB_PORT=" + port + "\nEXTRAOPTS=\"-f " + folder + "/conf.d\"\n");
+        assertThat(rollOut("split", typo).path("phase").asText()).isEqualTo("ABORTED");
+        rollOut("split", Map.of("conf.d/b.cfg", backend + "three\n"));
+        assertThat(folder.resolve("conf.d/b.cfg")).content().contains("three");
+    }
+
     private static String site(String directives) {
         return "server { listen 127.0.0.1:{{instance.labels.port}}; " + directives + " }";
     }

@@ -21,6 +21,7 @@ import dev.attune.client.HostIdentity;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.client.config.RejectedUpdate;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.KeyStatus;
@@ -196,7 +197,7 @@ public final class AgentCommand extends BaseCommand {
             if (result.isPending()) log(result.detail());
             // Only a preset can distinguish a stopped program from a reload command that does not work.
             boolean unconfirmed = result.effect() == KeyStatus.Effect.RESTART_REQUIRED && preset == null;
-            return result.isFailure() || unconfirmed ? 1 : 0;
+            return result.isFailure() || result.isBlocked() || unconfirmed ? 1 : 0;
         }
     }
 
@@ -204,6 +205,7 @@ public final class AgentCommand extends BaseCommand {
         TerminationSignal.accept(context.terminal());
         try (HostIdentity.Reservation id = subscription.reserveId()) {
             FileAgent agent = createAgent(managed, id.id());
+            if (takesTurns()) subscription.markRestartable();
             try (Config config = subscription.supervise(client, id, agent)) {
                 logIfOffline(config);
                 log("managing " + directory + " as instance " + id.id());
@@ -217,6 +219,15 @@ public final class AgentCommand extends BaseCommand {
                 }
             }
         }
+    }
+
+    /** Without a health test, a host that goes first would prove nothing. */
+    private boolean takesTurns() {
+        boolean tested =
+                verification.health != null ? !verification.health.isBlank() : preset != null && reload == null;
+        // The shared lookup would retain a failure from before the cluster was reachable.
+        return tested
+                && new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.AGENTS_TAKE_TURNS);
     }
 
     private static void maintain(Config config, FileAgent agent, RetrySchedule retries) {

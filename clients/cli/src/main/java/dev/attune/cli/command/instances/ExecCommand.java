@@ -37,6 +37,8 @@ import picocli.CommandLine.Parameters;
             "Exits with the exit code of the program, or with 127 if there is no such program."
         })
 public final class ExecCommand extends BaseCommand {
+    private final LevelLookup level = new LevelLookup(() -> context.client());
+
     @Mixin
     SubscriptionOptions subscription = new SubscriptionOptions();
 
@@ -115,12 +117,7 @@ public final class ExecCommand extends BaseCommand {
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         Terminal terminal = context.terminal();
         var program = new SupervisedProcess(subscription.program(command), pristine, Duration.ofSeconds(graceSeconds));
-        var agent = new ProcessAgent(
-                program,
-                subscription.files,
-                new LevelLookup(context::client),
-                settings(program, terminal),
-                terminal::say);
+        var agent = new ProcessAgent(program, subscription.files, level, settings(program, terminal), terminal::say);
         if (restartsOnChange()) subscription.markRestartable();
         TerminationSignal.accept(terminal);
         SignalForwarder.install(program, terminal);
@@ -179,6 +176,7 @@ public final class ExecCommand extends BaseCommand {
                         program,
                         verification.command("health", verification.health, terminal),
                         Duration.ofSeconds(restartTimeoutSeconds),
-                        settleSeconds == null ? null : Duration.ofSeconds(Math.max(0, settleSeconds))));
+                        settleSeconds == null ? null : Duration.ofSeconds(Math.max(0, settleSeconds)),
+                        level));
     }
 }

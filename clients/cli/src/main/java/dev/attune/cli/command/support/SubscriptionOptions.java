@@ -161,7 +161,7 @@ public final class SubscriptionOptions {
                 id != null ? id : defaultId, environment, application, cluster, dataCenter, address, labels);
     }
 
-    /** Declares that this instance applies a release by restarting, so that rollouts give it its turn. */
+    /** Declares that this instance applies a release by restarting or reloading, so that rollouts give it its turn. */
     public void markRestartable() {
         labels.put(InstanceSpec.RESTARTABLE_LABEL, "true");
     }

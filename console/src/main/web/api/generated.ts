@@ -2353,6 +2353,8 @@ export interface components {
              * @description How long an instance has to stop, start and stay up; 300 by default.
              */
             timeoutSeconds?: number;
+            /** @description True restarts the instances whatever their key status says. */
+            all?: boolean;
         };
         StartRolloutRequestStage: {
             /** Format: int32 */

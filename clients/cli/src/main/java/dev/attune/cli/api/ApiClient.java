@@ -42,7 +42,7 @@ public final class ApiClient {
     private static final int PROBLEM_BYTES_MAX = 64 * 1024;
 
     private final Connection connection;
-    private final Consumer<String> warnings;
+    private final Consumer<String> messages;
     private final HttpClient http;
     /** Zero until the first change: a command that only reads does not load the security providers. */
     private long clientId;
@@ -55,12 +55,12 @@ public final class ApiClient {
 
     /** Creates a client for this connection. */
     public ApiClient(Connection connection) {
-        this(connection, warning -> {});
+        this(connection, message -> {});
     }
 
-    /** Creates a client that reports the warnings in response headers. */
-    public ApiClient(Connection connection, Consumer<String> warnings) {
-        this.warnings = warnings;
+    /** Creates a client that reports the warnings in response headers, and the progress of a long write. */
+    public ApiClient(Connection connection, Consumer<String> messages) {
+        this.messages = messages;
         this.connection = connection;
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
@@ -139,7 +139,7 @@ public final class ApiClient {
             long sentNanos = System.nanoTime();
             try {
                 HttpResponse<InputStream> response = http.send(build(request, requestId), bodyOf(request));
-                response.headers().allValues("Attune-Warning").forEach(warnings);
+                response.headers().allValues("Attune-Warning").forEach(each -> messages.accept("warning: " + each));
                 if (response.statusCode() < 300) return awaitInstances(request, response);
                 failure = refusal(problem(response));
                 if (failure.code().retry() != ErrorCode.Retry.SAFE) throw failure;
@@ -180,7 +180,7 @@ public final class ApiClient {
                 .isPresent();
         response.headers()
                 .firstValue("Attune-Rollout")
-                .ifPresent(rollout -> delivery = RunningWrite.await(this, rollout, warnings));
+                .ifPresent(rollout -> delivery = RunningWrite.await(this, rollout, messages));
         return response;
     }
 

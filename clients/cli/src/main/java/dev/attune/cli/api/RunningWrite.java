@@ -20,14 +20,18 @@ final class RunningWrite {
      *
      * @param address the value of the header {@code Attune-Rollout}
      */
-    static String await(ApiClient client, String address, Consumer<String> warnings) {
+    static String await(ApiClient client, String address, Consumer<String> messages) {
         String environment = address.substring(0, address.lastIndexOf('/'));
         String number = address.substring(environment.length() + 1);
         ApiPath path = ApiPath.environment(environment).resolve("rollouts", number);
         RolloutResponse rollout;
         try {
             rollout = client.get(path, RolloutResponse.class).body();
+            String shown = "";
             while (!rollout.info().progress().ended()) {
+                String now = describeRestarts(rollout);
+                if (!now.isEmpty() && !now.equals(shown)) messages.accept(now);
+                shown = now;
                 ApiPath next = path.query("wait", 1)
                         .query("after", rollout.info().progress().step());
                 rollout = client.get(next, RolloutResponse.class).body();
@@ -45,6 +49,8 @@ final class RunningWrite {
                     progress.phase().equals("ABORTED") ? "Nothing was published: " : "The release was rolled back: ";
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, outcome + progress.reason());
         }
+        if (rollout.restarts() != null && !progress.reason().isEmpty())
+            messages.accept("warning: " + progress.reason());
         Map<String, Integer> states = Objects.requireNonNullElse(rollout.states(), Map.of());
         if (states.containsKey("LOST"))
             for (var each : client.get(
@@ -52,9 +58,22 @@ final class RunningWrite {
                             RolloutInstanceList.class)
                     .body()
                     .instances())
-                warnings.accept("no response from " + each.application() + "/" + each.id()
+                messages.accept("warning: no response from " + each.application() + "/" + each.id()
                         + ", which will get the release later");
         return "applied on " + states.getOrDefault("APPLIED", 0) + " of "
                 + rollout.info().targets() + " instances";
+    }
+
+    /** Returns which instances have their turn; empty if none has. */
+    private static String describeRestarts(RolloutResponse rollout) {
+        RolloutResponse.Restarts restarts = rollout.restarts();
+        if (restarts == null || restarts.restarting().isEmpty()) return "";
+        RolloutInfo info = rollout.info();
+        return "rollout " + info.number()
+                + (info.plan().restart() == null ? " is restarting or reloading " : " is restarting ")
+                + String.join(", ", restarts.restarting())
+                + (info.progress().phase().equals("ROLLING_BACK")
+                        ? " to roll it back"
+                        : " (" + restarts.started() + " of " + info.targets() + ")");
     }
 }

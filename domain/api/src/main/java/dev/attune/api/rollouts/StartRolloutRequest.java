@@ -47,7 +47,8 @@ public record StartRolloutRequest(
             @JsonPropertyDescription("True by default. False overrides the rollout policy and the environment.")
                     @Nullable Boolean enabled,
             @JsonPropertyDescription("How many instances restart at the same time; 1 by default.") @Nullable Integer batch,
-            @JsonPropertyDescription("How long an instance has to stop, start and stay up; 300 by default.") @Nullable Double timeoutSeconds) {}
+            @JsonPropertyDescription("How long an instance has to stop, start and stay up; 300 by default.") @Nullable Double timeoutSeconds,
+            @JsonPropertyDescription("True restarts the instances whatever their key status says.") @Nullable Boolean all) {}
 
     /** The edit of one file, with exactly one of text, base64, set, release and delete. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -237,7 +237,7 @@ public final class Coordinator {
                 .filter(kind -> kind != Directive.Kind.RESTART)
                 .ifPresent(kind -> open.put(instance, target.progress())));
         if (open.isEmpty()) {
-            if (!FleetRules.listLostApplications(rollout).isEmpty()) return Optional.empty();
+
             if (restarts.isUnfinished() || restarts.isRestartedInstanceAway()) return restarts.startNext();
             return restarts.restartStage().or(() -> forward(rollout, around));
         }

@@ -10,6 +10,7 @@ import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Quorum;
+import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.ActiveRollouts;
@@ -403,5 +404,22 @@ final class AgentTest {
             assertThat(write.next().state()).isEqualTo(InstanceState.PREPARED);
             assertThat(write.next().findAbstention()).contains("it is starting");
         });
+    }
+
+    @Test
+    void failedStart_countsOnlyForAProcessThatStartedWithTheRelease() {
+        record = record.withPlan(record.plan().withRestarts(RestartPlan.DEFAULT.withScope(RestartScope.CHANGED)));
+        agent.setCountsStarts(true);
+        agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.ALL, true));
+        begin(InstanceState.PREPARED, Phase.DO_COMMIT);
+        agent.startFailed("prod", ONE, "the old database hangs");
+        assertThat(agent.unsubscribed(1)).isFalse();
+        assertThat(written()).isEmpty();
+
+        agent.subscribed(2, "prod", ONE, new ClientTraits(RestartScope.ALL, true));
+        agent.startFailed("prod", ONE, "the new database refuses");
+        Bytes started = RolloutRecordCodec.encode(agent.writes(5).get(0).next());
+        changed(new Event(new KeyValue(RolloutKeys.instance("prod", 7, ONE), started, 1, ++revision, 1, 0), null));
+        assertThat(written()).containsExactly(InstanceState.FAILED);
     }
 }

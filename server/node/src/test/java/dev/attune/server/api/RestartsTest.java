@@ -209,6 +209,11 @@ final class RestartsTest extends OrdersOnNode {
             }
 
             @Override
+            public Optional<String> describeUnchecked(String before) {
+                return port == 2 ? Optional.of("no probe was seen") : Optional.empty();
+            }
+
+            @Override
             public Optional<String> awaitRecovery(String before) {
                 events.add(before + " > " + port);
                 return port == 0 ? Optional.of("redis is DOWN") : Optional.empty();
@@ -223,6 +228,9 @@ final class RestartsTest extends OrdersOnNode {
 
         JsonNode good = ended("health", release("health", 2, "\"restart\":{},"));
         assertThat(good.get("phase").asText()).isEqualTo("COMMITTED");
+        assertThat(good.get("reason").asText())
+                .isEqualTo("orders/a and 1 more could not be checked fully: no probe was seen");
+        assertThat(good.has("notInEffect")).isFalse();
         assertThat(rollout("health", good.get("number").asLong(), "?instances=true")
                         .toString())
                 .doesNotContain(" had ");
@@ -233,5 +241,21 @@ final class RestartsTest extends OrdersOnNode {
         assertThat(bad.get("reason").asText()).endsWith("redis is DOWN");
         assertThat(bad.get("states").toString()).isEqualTo("{\"REVERTED\":2}");
         assertThat(events).map(each -> each.replaceFirst("^[ab]", "")).containsExactly(" had 2 > 0", " > 2");
+    }
+
+    @Test
+    void restartOfAll_ignoresTheKeyStatus_andFailsIfNobodyRestarts() throws Exception {
+        put("all", "a.yaml", "port: 1\n");
+        connect().config(InstanceSpec.of("plain", "all", "orders"));
+        call("POST", "/api/v1/envs/all/apps/orders/restart", "{\"all\":true}");
+        assertThat(phaseAtEnd("all", 1)).isEqualTo("ABORTED");
+
+        supervise("all", "a");
+        call("POST", "/api/v1/envs/all/apps/orders/restart", "{\"all\":true}");
+        assertThat(ended("all", 2).get("reason").asText()).startsWith("orders/plain did not restart");
+        assertThat(phaseAtEnd("all", release("all", 1, "\"restart\":{\"all\":true},")))
+                .isEqualTo("COMMITTED");
+        assertThat(events)
+                .containsExactly("a starts with 1", "a stops", "a starts with 1", "a stops", "a starts with 1");
     }
 }

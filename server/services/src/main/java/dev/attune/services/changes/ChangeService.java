@@ -175,6 +175,7 @@ public final class ChangeService {
 
     private void requireSupport(ReleasePlan plan) {
         if (!plan.isEmpty()) reads.requireFeature(ClusterFeature.RELEASE_PLANS);
+        reads.requireFeatureIf(plan.namesRestartScope(), ClusterFeature.COUNTED_STARTS);
     }
 
     private static boolean isAllowed(Principal caller, Verb verb, String environment, Change change) {

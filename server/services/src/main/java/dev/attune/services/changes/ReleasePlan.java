@@ -62,6 +62,13 @@ record ReleasePlan(
         return !isRequested() && scheduled == null && reviewers == null;
     }
 
+    /** Returns whether a rollout has the field {@code all}, which earlier versions do not know. */
+    boolean namesRestartScope() {
+        return Stream.of(rollout, scheduled)
+                .anyMatch(each ->
+                        each != null && each.restart() != null && each.restart().all() != null);
+    }
+
     private boolean isRequested() {
         return rollout != null || atMillis > 0;
     }

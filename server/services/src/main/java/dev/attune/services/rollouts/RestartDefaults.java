@@ -27,6 +27,7 @@ final class RestartDefaults {
                     ? REQUESTED
                     : RestartPlan.DEFAULT;
         store.requireFeatureIf(restarts.isRequested(), ClusterFeature.RESTARTS);
+        store.requireFeatureIf(restarts.scope() == RestartScope.ALL, ClusterFeature.COUNTED_STARTS);
         boolean chosen = request.choice() == RolloutRequest.Choice.GIVEN
                 || (strategy instanceof Strategy.Atomic atomic
                         && !atomic.quorum().equals(Quorum.ALL));

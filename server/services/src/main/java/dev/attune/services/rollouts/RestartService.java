@@ -5,6 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RestartPlan;
@@ -45,6 +46,7 @@ public final class RestartService {
             Principal caller, String environment, String application, RestartPlan restarts, String message) {
         caller.require(List.of(Verb.RELEASE), environment, application, "");
         store.requireFeature(ClusterFeature.RESTARTS);
+        store.requireFeatureIf(restarts.scope() == RestartScope.ALL, ClusterFeature.COUNTED_STARTS);
         List<FileMove> unchanged = files.list(caller, environment, application, ReadLevel.LINEARIZABLE).files().stream()
                 .map(each -> new FileMove(
                         each.file(), each.pointer().stable(), each.pointer().stable()))

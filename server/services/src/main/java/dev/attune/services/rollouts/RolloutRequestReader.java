@@ -88,8 +88,10 @@ public final class RolloutRequestReader {
     static RestartPlan toRestarts(StartRolloutRequest.Restart restart, RestartScope scope) {
         if (Boolean.FALSE.equals(restart.enabled())) return RestartPlan.DEFAULT;
         long timeout = toMillis(restart.timeoutSeconds(), RestartPlan.DEFAULT.timeoutMillis() / 1000.0);
-        return FileRequests.checked(() ->
-                new RestartPlan(scope, requireNonNullElse(restart.batch(), RestartPlan.DEFAULT.batch()), timeout));
+        return FileRequests.checked(() -> new RestartPlan(
+                Boolean.TRUE.equals(restart.all()) ? RestartScope.ALL : scope,
+                requireNonNullElse(restart.batch(), RestartPlan.DEFAULT.batch()),
+                timeout));
     }
 
     private static List<KeyEdit> toKeyEdits(Map<String, String> values) {

@@ -9,7 +9,7 @@ import dev.attune.model.config.InstanceSpec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that set the pace of restarts. */
+/** The options that set the scope and pace of restarts. */
 final class RestartOptions {
     @Option(
             names = "--restart-batch",
@@ -23,12 +23,17 @@ final class RestartOptions {
             description = "How long an instance has to stop, start and stay up (default: 300).")
     @Nullable Double timeoutSeconds;
 
+    @Option(
+            names = "--restart-all",
+            description = "Restart every instance that has opted in, whatever the key status says.")
+    boolean all;
+
     boolean isGiven() {
         return batch != null || timeoutSeconds != null;
     }
 
     StartRolloutRequest.Restart toRequest(boolean enabled) {
-        return new StartRolloutRequest.Restart(enabled, batch, timeoutSeconds);
+        return new StartRolloutRequest.Restart(enabled, batch, timeoutSeconds, all ? true : null);
     }
 
     /** Warns of each application of a rollout that a restart would make unavailable. */

@@ -140,6 +140,7 @@ final class RolloutOptions {
     boolean given() {
         return strategy != null
                 || restart != null
+                || restarts.all
                 || wait
                 || !stages.isEmpty()
                 || !guards.isEmpty()
@@ -170,11 +171,18 @@ final class RolloutOptions {
                 webhook,
                 ifBusy == null ? null : ifBusy.name(),
                 emptyToNull(guardText(context)),
-                restart == null ? null : restarts.toRequest(restart));
+                toRestart());
+    }
+
+    private StartRolloutRequest.@Nullable Restart toRestart() {
+        if (restart == null) return restarts.all ? restarts.toRequest(true) : null;
+        if (!restart && restarts.all)
+            throw new IllegalArgumentException("--no-restart and --restart-all cannot be used together");
+        return restarts.toRequest(restart);
     }
 
     private void warnOfIgnoredOptions(Terminal terminal) {
-        if (restart == null && restarts.isGiven())
+        if (restart == null && !restarts.all && restarts.isGiven())
             terminal.say("warning: --restart-batch and --restart-timeout have no effect without --restart");
         if (!stages.isEmpty()) warnUnless(Strategy.progressive, "--stage", terminal);
         if (inconclusive != null) warnUnless(Strategy.progressive, "--on-inconclusive", terminal);

@@ -107,7 +107,7 @@ public final class CommandContext {
 
     /** Creates a client for {@link #connection()}. */
     public ApiClient client() {
-        return new ApiClient(connection(), warning -> terminal().say("warning: " + warning));
+        return new ApiClient(connection(), message -> terminal().say(message));
     }
 
     public boolean json() {

@@ -9,8 +9,9 @@ import java.util.Optional;
  *
  * @param before the affected files as they would be without these releases
  * @param after the affected files as they are now, and the deleted ones
+ * @param voted whether the releases have passed a vote
  */
-public record ReleaseEffect(ConfigUpdate before, ConfigUpdate after) {
+public record ReleaseEffect(ConfigUpdate before, ConfigUpdate after, boolean voted) {
     public boolean isEmpty() {
         return after.files().isEmpty() && after.removed().isEmpty();
     }

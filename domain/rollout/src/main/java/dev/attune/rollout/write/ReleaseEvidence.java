@@ -106,7 +106,7 @@ public final class ReleaseEvidence {
                         Answer.Kind.FAILED,
                         failure.get().key() + ": " + failure.get().detail());
             if (!state.applied() && state.keys().changed().stream().noneMatch(ReleaseEvidence::hasFailed))
-                return Answer.to(directive, Answer.Kind.REJECTED, state.reason());
+                return judgeVeto(directive, effect, file, state.reason());
             changed.addAll(state.keys().changed());
         }
         for (String file : effect.after().removed()) {
@@ -117,6 +117,13 @@ public final class ReleaseEvidence {
         // A deleted file leaves no status, so only that of another file can outweigh the response.
         if (effect.after().files().isEmpty() && !effect.isEmpty()) return said;
         return Answer.to(directive, Answer.Kind.APPLIED, Answer.describeInactive(changed));
+    }
+
+    /** A veto names no key. In a file with imports, it may concern the write of another layer, so it does not overturn a vote. */
+    private static Answer judgeVeto(Directive directive, ReleaseEffect effect, FileContent file, String reason) {
+        return effect.voted() && hasImports(file)
+                ? Answer.abstain(directive, "it rejects " + file.file() + " or one of its imports: " + reason)
+                : Answer.to(directive, Answer.Kind.REJECTED, reason);
     }
 
     /** A file with imports has one status for the writes to all its layers, so the failed key shows whose failure it is. */

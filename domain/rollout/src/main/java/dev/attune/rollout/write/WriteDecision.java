@@ -31,6 +31,8 @@ public final class WriteDecision {
     // The nodes to ask, each with the applications whose instances are expected there.
     private final Map<String, Set<String>> expected = new TreeMap<>();
     private final Map<String, Long> firstVoteMillis = new TreeMap<>();
+    // The applications that were reconnecting at any time of the vote. The result names those that did not come back.
+    private final Set<String> missed = new TreeSet<>();
     private Set<String> announced = Set.of();
     // Null until the write is published.
     private @Nullable Set<String> voted;
@@ -95,6 +97,7 @@ public final class WriteDecision {
 
         Set<String> silent = FleetRules.listUnvoted(votes, State::hasNotResponded);
         Set<String> reconnecting = listReconnecting(votes);
+        missed.addAll(reconnecting);
         boolean awaitsFirst = !silent.isEmpty() || (!reconnecting.isEmpty() && waited < FleetRules.RECONNECTION_MILLIS);
         boolean awaitsOthers = votes.listApplications(State.AWAITED::equals).stream()
                 .map(firstVoteMillis::get)
@@ -108,7 +111,7 @@ public final class WriteDecision {
                             + votes.describeSilence(silent::contains).orElseThrow()
                             + ". To publish without a vote, use --strategy immediate.",
                     votes);
-        return conclude(Kind.PUBLISH, describeUnchecked(votes, reconnecting), votes);
+        return conclude(Kind.PUBLISH, describeUnchecked(votes, removePresent(missed, votes)), votes);
     }
 
     private static String describeUnchecked(FleetTally votes, Set<String> reconnecting) {
@@ -134,6 +137,10 @@ public final class WriteDecision {
     private Set<String> listReconnecting(FleetTally votes) {
         Set<String> applications = new TreeSet<>(announced);
         tallies.values().forEach(each -> applications.addAll(each.reconnecting()));
+        return removePresent(applications, votes);
+    }
+
+    private Set<String> removePresent(Set<String> applications, FleetTally votes) {
         tallies.values().forEach(each -> applications.removeAll(each.unaffected()));
         applications.removeAll(votes.agreed().keySet());
         applications.removeAll(votes.listApplications(any -> true));

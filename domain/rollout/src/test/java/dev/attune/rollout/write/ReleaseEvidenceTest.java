@@ -79,10 +79,22 @@ final class ReleaseEvidenceTest {
         assertThat(evidence.reported()).extracting(Answer::kind).containsExactly(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, true, true", "2, false, false", "1, true, false"})
+    void vetoOfAFileWithImports_doesNotOverturnAVote(int layers, boolean voted, boolean abstains) {
+        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), voted));
+        assertThat(evidence.answered(FAILED)).isEmpty();
+        status.put(FILE, new FileState(FILE, 2, false, "invalid", KeyReport.EMPTY));
+        Answer counted = evidence.reported().get(0);
+        assertThat(counted.findAbstention().isPresent()).isEqualTo(abstains);
+        assertThat(counted.kind() == Answer.Kind.REJECTED).isEqualTo(!abstains);
+    }
+
     @Test
     void failedDeletion_isAFailure() {
         evidence.asked(
-                COMMIT, new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE))));
+                COMMIT,
+                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false));
         assertThat(evidence.answered(APPLIED)).isEmpty();
         status.put(FILE, new FileState(FILE, 1, false, FAILED.reason(), KeyReport.EMPTY));
         assertThat(evidence.reported()).containsExactly(FAILED);
@@ -95,7 +107,8 @@ final class ReleaseEvidenceTest {
         assertThat(evidence.settle(7)).contains(FAILED);
 
         evidence.asked(
-                COMMIT, new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE))));
+                COMMIT,
+                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false));
         assertThat(evidence.answered(FAILED)).isEmpty();
         assertThat(evidence.settle(7)).contains(FAILED);
     }
@@ -110,7 +123,7 @@ final class ReleaseEvidenceTest {
     }
 
     private void ask(int layers) {
-        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers)));
+        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), false));
     }
 
     private void report(long release, List<KeyStatus> failed, List<KeyStatus> earlier) {

@@ -123,6 +123,14 @@ final class WriteDecisionTest {
     }
 
     @Test
+    void applicationWhoseAnnouncementExpiresDuringTheVote_isStillNamed() {
+        decision.listed(new VoterRoster(Map.of(), Set.of("orders")));
+        assertThat(decide(0)).isEqualTo(WAITS);
+        decision.listed(new VoterRoster(Map.of(), Set.of()));
+        assertThat(decide(1)).isEqualTo("PUBLISH no instance has checked the release");
+    }
+
+    @Test
     void announcedApplicationThatTheWriteDoesNotAffect_isNotAwaited() {
         decision.listed(new VoterRoster(Map.of(), Set.of("orders")));
         ask(here, "orders/a");

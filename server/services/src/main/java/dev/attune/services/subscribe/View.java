@@ -1,5 +1,6 @@
 package dev.attune.services.subscribe;
 
+import dev.attune.config.release.RolloutLock;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.rollout.Directive;
@@ -91,20 +92,22 @@ final class View {
         }
         if (due.unaffected() != null
                 && (member.startRevision >= state.findSwitchRevision(lock)
-                        || findEffect(state, member, lock).isEmpty())) return member.skip(due);
+                        || findEffect(state, member, due).isEmpty())) return member.skip(due);
         boolean ambiguous = directive.kind() == Directive.Kind.COMMIT
                 && member.lastLock != lock
                 && state.findSwitchRevision(lock) > 0;
         return member.send(
-                new SubscriptionMessage.Directed(directive, null, ambiguous ? findEffect(state, member, lock) : null));
+                new SubscriptionMessage.Directed(directive, null, ambiguous ? findEffect(state, member, due) : null));
     }
 
-    private ReleaseEffect findEffect(ApplicationState state, Subscriber member, long lock) {
+    private ReleaseEffect findEffect(ApplicationState state, Subscriber member, OwedDirective due) {
+        long lock = due.directive().rollout();
         CanarySelection now = state.selection(member.instance);
         CanarySelection before = state.selectionBefore(member.instance, lock);
         return new ReleaseEffect(
                 build(state, new Switch(now, before)).update(),
-                build(state, new Switch(before, now)).update());
+                build(state, new Switch(before, now)).update(),
+                due.unaffected() != null || lock >= RolloutLock.FIRST_WRITE);
     }
 
     /** Returns the update from one selection to another. It has no files if nothing would change. */

@@ -19,7 +19,7 @@ final class WriteCampaign {
     @Option(
             names = "--environments",
             paramLabel = "N",
-            defaultValue = "32",
+            defaultValue = "24",
             description =
                     "For writes: environments, each with three writers and up to six instances. Default: ${DEFAULT-VALUE}")
     int environments;

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** One cluster under the workload of users' writes, from its start through its faults to the check. */
 final class WriteRound {
     // Restarting nodes take the CPU, and without a quorum there are no outcomes to check.
-    private static final Nemesis.Pace PACE = new Nemesis.Pace(2, 24_000);
+    private static final Nemesis.Pace PACE = new Nemesis.Pace(2, 50_000);
 
     private final Site site;
     private final Round.Name name;

@@ -68,6 +68,8 @@ public enum Invariant {
     UNIFORM_FLEET,
     /** A rollout does not end although all is well (R7). */
     ROLLOUTS_END,
+    /** The outcome of a write is missing, or contradicts what the instances did (R13). */
+    TRUE_OUTCOME,
     /** Code under test threw what it never should. */
     NO_EXCEPTION
 }

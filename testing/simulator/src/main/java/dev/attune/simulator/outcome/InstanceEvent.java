@@ -15,6 +15,10 @@ public record InstanceEvent(long millis, String instance, Kind kind, String valu
         CRASHED,
         FROZEN,
         THAWED,
+        /** It has lost a connection, or is opening another. */
+        RECONNECTING,
+        /** It has been without a connection for about as long as a write waits for it, although a node was up. Repeats while that lasts. */
+        ABSENT,
         /** The process started with the value. The time is the beginning of its start. */
         LOADED,
         ACCEPTED,

@@ -51,6 +51,7 @@ final class InstanceEvidence {
     boolean isSteady(String instance, long fromMillis, long untilMillis) {
         boolean steady = false;
         for (InstanceEvent each : lifecycles.getOrDefault(instance, List.of())) {
+            if (each.kind() == Kind.RECONNECTING || each.kind() == Kind.ABSENT) continue;
             if (each.millis() > untilMillis) break;
             if (each.millis() >= fromMillis) return false;
             steady = each.kind() == Kind.STARTED
@@ -69,6 +70,7 @@ final class InstanceEvidence {
         Stream<InstanceEvent> processes = lifecycles.values().stream()
                 .flatMap(List::stream)
                 .filter(each -> readers.contains(each.application())
+                        && each.kind() != Kind.RECONNECTING
                         && each.millis() >= write.startMillis() - RECONNECTION_MILLIS
                         && each.millis() <= write.endMillis());
         return Stream.concat(byValue.getOrDefault(write.id(), List.of()).stream(), processes)

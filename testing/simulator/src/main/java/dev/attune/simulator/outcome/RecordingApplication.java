@@ -47,11 +47,15 @@ public final class RecordingApplication {
             events.accept(new InstanceEvent(clock.getAsLong(), instance, kind, each));
     }
 
-    /** Takes the first values, which are not validated. */
-    public void load(Map<String, String> values, long startMillis) {
+    /** Takes the first values, which are not validated. A process that dies of a value has not run it. */
+    public void load(Map<String, String> values, long startMillis, boolean mortal) {
         running.putAll(values);
         for (String each : new TreeSet<>(values.values()))
-            events.accept(new InstanceEvent(startMillis, instance, Kind.LOADED, each));
+            events.accept(new InstanceEvent(
+                    startMillis,
+                    instance,
+                    mortal && ValueEffect.of(each) == ValueEffect.CRASHES ? Kind.APPLYING : Kind.LOADED,
+                    each));
     }
 
     /** Returns why it rejects the changed values; empty if it accepts them. */

@@ -11,6 +11,7 @@ import java.util.Set;
 /** Compares the outcome of a write with what the instances did with its value. */
 final class ResponseRules {
     private static final long EVER = Long.MAX_VALUE;
+    private static final long ABSENCE_PRECISION_MILLIS = 2_000;
 
     private final FileWrites writes;
     private final InstanceEvidence evidence;
@@ -44,6 +45,28 @@ final class ResponseRules {
         return evidence.isSteady(instance, write.startMillis(), write.endMillis());
     }
 
+    /** A connection can also break on healthy nodes, for example if the machine is overloaded. */
+    private boolean staysConnected(String instance, RecordedWrite write) {
+        return isSteady(instance, write)
+                && !evidence.hasEvent(
+                        instance,
+                        Kind.RECONNECTING,
+                        write.startMillis() - InstanceEvidence.RECONNECTION_MILLIS,
+                        write.endMillis());
+    }
+
+    /** A rollout involves only the instances that are connected when it starts (guarantee R11). */
+    private boolean isAbsent(String instance, RecordedWrite write) {
+        if (write.mode() == Mode.ROLLOUT
+                && !staysConnected(instance, write)
+                && !find(write, write.endMillis(), Kind.ACCEPTED).contains(instance)) return true;
+        return evidence.hasEvent(
+                instance,
+                Kind.ABSENT,
+                write.startMillis() - ABSENCE_PRECISION_MILLIS,
+                write.endMillis() + ABSENCE_PRECISION_MILLIS);
+    }
+
     private void checkBlame(RecordedWrite write) {
         String blamed = write.response().blamed();
         boolean objected = write.response().outcome() == Outcome.REFUSED
@@ -68,7 +91,7 @@ final class ResponseRules {
         if (!find(write, write.latestEndMillis(), Kind.REJECTED, Kind.FAILED, Kind.IN_BAD_UPDATE)
                 .isEmpty()) return;
         Set<String> applied = find(write, write.endMillis(), Kind.APPLIED);
-        applied.removeIf(each -> !isSteady(each, write));
+        applied.removeIf(each -> !staysConnected(each, write));
         boolean confirmed = writes.file().readers().stream()
                 .map(evidence::listInstances)
                 .allMatch(all ->
@@ -88,19 +111,29 @@ final class ResponseRules {
         for (String application : writes.file().readers()) {
             List<String> instances = evidence.listInstances(application);
             if (Collections.disjoint(instances, ran) && !response.unchecked().contains(application))
-                checkNoVoter(write, application, instances);
+                checkNoVoter(
+                        write,
+                        application,
+                        instances.stream()
+                                .filter(each -> !isAbsent(each, write))
+                                .toList());
         }
         Set<String> objectors = find(write, EVER, Kind.REJECTED, Kind.FAILED);
-        objectors.removeIf(each -> !isSteady(each, write));
+        objectors.removeIf(each -> !staysConnected(each, write));
         if (healthyNodes && response.outcome().isFinal() && objectors.size() > response.missed())
             writes.report(Violation.Kind.OBJECTION_IGNORED, write, objectors + " rejected it or failed");
     }
 
     /** Checks that an application that did not run a released value had no voter. An orderly stop withdraws a vote. */
     private void checkNoVoter(RecordedWrite write, String application, List<String> instances) {
-        // The lost response may have named the application as unchecked.
-        if (!write.response().outcome().isFinal()) return;
+
         Set<String> accepted = find(write, write.endMillis(), Kind.ACCEPTED);
+        // After a concurrent write, the vote is repeated without the instances that have crashed in between.
+        if (writes.listOthers(write).anyMatch(write::overlaps)) {
+            Set<String> reached = find(write, write.latestEndMillis(), Kind.APPLYING);
+            accepted.removeIf(each -> !reached.contains(each)
+                    && evidence.hasEvent(each, Kind.CRASHED, write.startMillis(), write.endMillis()));
+        }
         boolean voted = instances.stream()
                 .anyMatch(each -> accepted.contains(each)
                         && evidence.isSteady(each, write.startMillis(), write.startMillis())
@@ -110,7 +143,8 @@ final class ResponseRules {
                     Violation.Kind.UNCONFIRMED_SUCCESS,
                     write,
                     application + " voted, but no instance of it ran the value");
-        else if (instances.stream().anyMatch(each -> isSteady(each, write)))
+        // A response that was lost may have named the application as unchecked.
+        else if (write.response().outcome().isFinal() && instances.stream().anyMatch(each -> isSteady(each, write)))
             writes.report(
                     Violation.Kind.VOTE_SKIPPED,
                     write,

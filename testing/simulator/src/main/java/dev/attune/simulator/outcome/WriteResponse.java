@@ -1,6 +1,10 @@
 package dev.attune.simulator.outcome;
 
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What Attune said of a write.
@@ -14,6 +18,12 @@ import java.util.Set;
  */
 public record WriteResponse(
         Outcome outcome, long release, int applied, int missed, Set<String> unchecked, String blamed, String text) {
+    private static final Pattern COUNT = Pattern.compile("applied on (\\d+) of (\\d+)");
+    private static final Pattern BLAME = Pattern.compile("(\\w+/[\\w-]+) (?:rejected|could not apply) the release");
+    private static final Pattern UNCHECKED =
+            Pattern.compile("no vote from [^;(]*|no instance of [^;]* checked|\\w+/[^;]* abstained");
+    private static final Pattern ALL_UNCHECKED = Pattern.compile("no instance (has )?checked");
+
     public WriteResponse {
         unchecked = Set.copyOf(unchecked);
     }
@@ -34,6 +44,26 @@ public record WriteResponse(
         boolean isUnpublished() {
             return this == REFUSED || this == BUSY;
         }
+    }
+
+    /** Reads the summary and the warnings of a successful write, which these applications read. */
+    public static WriteResponse parseSuccess(long release, String text, List<String> readers) {
+        Matcher count = COUNT.matcher(text);
+        boolean counts = count.find();
+        int applied = counts ? Integer.parseInt(count.group(1)) : 0;
+        int missed = counts ? Integer.parseInt(count.group(2)) - applied : 0;
+        Set<String> unchecked = readers.stream()
+                .filter(each -> ALL_UNCHECKED.matcher(text).find()
+                        || UNCHECKED.matcher(text).results().anyMatch(found -> found.group()
+                                .contains(each)))
+                .collect(Collectors.toSet());
+        return new WriteResponse(Outcome.RELEASED, release, applied, missed, unchecked, "", text);
+    }
+
+    /** Reads the reason for which a write has failed. */
+    public static WriteResponse parseFailure(Outcome outcome, String text) {
+        Matcher blame = BLAME.matcher(text);
+        return of(outcome, blame.find() ? blame.group(1) : "", text);
     }
 
     /** Returns a response that counts no instances. */

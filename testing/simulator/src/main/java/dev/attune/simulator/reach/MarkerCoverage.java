@@ -13,7 +13,9 @@ public final class MarkerCoverage {
     private final long[] world = new long[WorldMarker.values().length];
     private final long[] core = new long[CORE.length];
     private final long[] rollouts = new long[RolloutMarker.values().length];
+    private final long[] writes = new long[WriteMarker.values().length];
     private boolean ofRollouts;
+    private boolean ofWrites;
 
     public void mark(WorldMarker marker) {
         world[marker.ordinal()]++;
@@ -30,16 +32,28 @@ public final class MarkerCoverage {
         rollouts[marker.ordinal()]++;
     }
 
+    /** Marks a state of checked writes; from then on the names are {@code write.NAME}. */
+    public void mark(WriteMarker marker) {
+        ofWrites = true;
+        writes[marker.ordinal()]++;
+    }
+
     public void add(MarkerCoverage other) {
+        ofWrites |= other.ofWrites;
+        for (int i = 0; i < writes.length; i++) writes[i] += other.writes[i];
         ofRollouts |= other.ofRollouts;
         for (int i = 0; i < rollouts.length; i++) rollouts[i] += other.rollouts[i];
         for (int i = 0; i < world.length; i++) world[i] += other.world[i];
         for (int i = 0; i < core.length; i++) core[i] += other.core[i];
     }
 
-    /** Every marker by name, also the unreached ones; in a world of rollouts only those. */
+    /** Every marker by name, also the unreached ones; in a world of rollouts or writes only those. */
     public Map<String, Long> all() {
         Map<String, Long> all = new TreeMap<>();
+        if (ofWrites) {
+            for (WriteMarker marker : WriteMarker.values()) all.put("write." + marker.name(), writes[marker.ordinal()]);
+            return all;
+        }
         if (ofRollouts) {
             for (RolloutMarker marker : RolloutMarker.values())
                 all.put("rollout." + marker.name(), rollouts[marker.ordinal()]);

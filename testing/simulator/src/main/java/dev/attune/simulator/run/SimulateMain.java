@@ -5,6 +5,7 @@ import dev.attune.simulator.world.SeedResult;
 import java.io.BufferedOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +37,7 @@ public final class SimulateMain implements Callable<Integer> {
             names = "--world",
             paramLabel = "WHAT",
             defaultValue = "cluster",
-            description = "What to test: cluster, or rollouts to many instances (default: ${DEFAULT-VALUE}).")
+            description = "What to test: cluster, rollouts or writes (default: ${DEFAULT-VALUE}).")
     String world = "cluster";
 
     @Option(
@@ -99,7 +100,11 @@ public final class SimulateMain implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         require(engine.equals("paxos"), "--engine", engine, "paxos");
-        require(world.equals("cluster") || world.equals("rollouts"), "--world", world, "cluster or rollouts");
+        require(
+                List.of("cluster", "rollouts", "writes").contains(world),
+                "--world",
+                world,
+                "cluster, rollouts or writes");
         require(output.equals("text") || output.equals("json"), "--output", output, "text or json");
         require(seeds >= 1, "--seeds", String.valueOf(seeds), ">= 1");
         require(threads >= 1, "--threads", String.valueOf(threads), ">= 1");
@@ -107,7 +112,7 @@ public final class SimulateMain implements Callable<Integer> {
     }
 
     private SimulatedWorld simulated() {
-        return world.equals("cluster") ? SimulatedWorld.CLUSTER : SimulatedWorld.ROLLOUTS;
+        return SimulatedWorld.valueOf(world.toUpperCase(Locale.ROOT));
     }
 
     private void require(boolean holds, String option, String value, String expected) {

@@ -5,6 +5,9 @@ import dev.attune.simulator.fleet.FleetSimulation;
 import dev.attune.simulator.world.Parts;
 import dev.attune.simulator.world.SeedResult;
 import dev.attune.simulator.world.Simulation;
+import dev.attune.simulator.writes.WriteParts;
+import dev.attune.simulator.writes.WriteSimulation;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,13 @@ enum SimulatedWorld {
         @Override
         SeedResult run(long seed, @Nullable Consumer<String> lines) {
             return FleetSimulation.run(seed, FleetParts.real(), lines);
+        }
+    },
+    /** Checked writes and the instances that vote on them. */
+    WRITES("writes", "ended") {
+        @Override
+        SeedResult run(long seed, @Nullable Consumer<String> lines) {
+            return WriteSimulation.run(seed, WriteParts.real(), lines);
         }
     };
 
@@ -45,7 +55,8 @@ enum SimulatedWorld {
 
     /** The options that run one seed of it again. */
     String again(long seed) {
-        return "attune simulate" + (this == CLUSTER ? "" : " --world rollouts") + " --seed " + seed + " --trace";
+        return "attune simulate" + (this == CLUSTER ? "" : " --world " + name().toLowerCase(Locale.ROOT)) + " --seed "
+                + seed + " --trace";
     }
 
     abstract SeedResult run(long seed, @Nullable Consumer<String> lines);

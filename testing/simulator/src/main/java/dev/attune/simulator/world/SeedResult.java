@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What became of one seed.
  *
  * @param failure null when everything held
- * @param last what happened last, for people
+ * @param last what happened last; empty when everything held
  * @param traceHash equal for two runs exactly when they did the same
  */
 public record SeedResult(

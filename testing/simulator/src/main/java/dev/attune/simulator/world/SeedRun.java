@@ -4,6 +4,7 @@ import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.judge.Invariant;
 import dev.attune.simulator.time.EventHeap;
 import dev.attune.simulator.time.RunTrace;
+import java.util.List;
 
 /** Runs one seed: what it is about happens under faults, then without them until all is well, and is then judged. */
 public final class SeedRun {
@@ -51,7 +52,8 @@ public final class SeedRun {
             // Whatever the parts under test throw is a finding of this seed, and not the end of the others.
             failure = new BrokenInvariant(Invariant.NO_EXCEPTION, e.toString(), e);
         }
-        return new SeedResult(seed, failure, trace.last(), trace.hash(), course.figures());
+        return new SeedResult(
+                seed, failure, failure == null ? List.of() : trace.last(), trace.hash(), course.figures());
     }
 
     private static void play(EventHeap time, RunTrace trace, Times times, Course course) {

@@ -62,6 +62,11 @@ final class EnvironmentLoad {
                 }));
             }
         }
+        while (instances.stream().anyMatch(each -> each.running().isEmpty())) {
+            if (context.nowMillis() > WorkloadContext.RECOVERY.toMillis())
+                throw new TimeoutException("the instances did not start");
+            context.pause(200);
+        }
     }
 
     void startWriters() {

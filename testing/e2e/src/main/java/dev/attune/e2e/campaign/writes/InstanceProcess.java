@@ -25,7 +25,7 @@ final class InstanceProcess {
     }
 
     synchronized void load(Map<String, String> values, long startMillis) {
-        application.load(values, startMillis);
+        application.load(values, startMillis, mortal.getAsBoolean());
         crashIfFatal(values);
     }
 

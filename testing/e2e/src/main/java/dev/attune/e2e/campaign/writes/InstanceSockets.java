@@ -31,6 +31,7 @@ final class InstanceSockets implements AutoCloseable {
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private volatile CompletableFuture<Boolean> thawed = CompletableFuture.completedFuture(true);
     private volatile boolean closed;
+    private volatile Runnable onReconnecting = () -> {};
 
     InstanceSockets(AsynchronousChannelGroup group, List<String> nodes) throws IOException {
         this.group = group;
@@ -49,6 +50,11 @@ final class InstanceSockets implements AutoCloseable {
         return List.copyOf(endpoints);
     }
 
+    /** Calls a listener whenever a connection is opened or closed from now on. */
+    void onReconnecting(Runnable listener) {
+        onReconnecting = listener;
+    }
+
     void freeze() {
         thawed = new CompletableFuture<>();
     }
@@ -63,6 +69,7 @@ final class InstanceSockets implements AutoCloseable {
 
     private void accept(AsynchronousServerSocketChannel listener, InetSocketAddress node) {
         listener.accept(List.of(listener), this.<AsynchronousSocketChannel>then(client -> {
+            onReconnecting.run();
             connect(client, node);
             accept(listener, node);
         }));
@@ -87,7 +94,7 @@ final class InstanceSockets implements AutoCloseable {
 
     private void read(AsynchronousSocketChannel from, AsynchronousSocketChannel to, ByteBuffer buffer) {
         from.read(buffer.clear(), List.of(from, to), this.<Integer>then(count -> {
-            if (count < 0) closeAll(List.of(from, to));
+            if (count < 0) disconnect(List.of(from, to));
             else write(from, to, buffer.flip());
         }));
     }
@@ -109,9 +116,14 @@ final class InstanceSockets implements AutoCloseable {
 
             @Override
             public void failed(Throwable failure, List<Closeable> channels) {
-                var unused = thawed.thenRun(() -> closeAll(channels));
+                var unused = thawed.thenRun(() -> disconnect(channels));
             }
         };
+    }
+
+    private void disconnect(List<Closeable> channels) {
+        if (!closed) onReconnecting.run();
+        closeAll(channels);
     }
 
     private void closeAll(Collection<Closeable> channels) {

@@ -3,6 +3,7 @@ package dev.attune.e2e.campaign.writes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.simulator.outcome.RecordedWrite;
 import dev.attune.simulator.outcome.RecordedWrite.Mode;
 import dev.attune.simulator.outcome.ValueEffect;
@@ -180,24 +181,25 @@ final class RandomWriter {
 
     private Outcome write(String id, Mode mode, WorkloadFile file, Map<String, String> values, Request request)
             throws InterruptedException {
+        RestClient node = context.drawNode(random);
         long startMillis = context.nowMillis();
-        WriteResponse response = send(mode, file, request);
+        WriteResponse response = send(node, mode, file, request);
         log.add(new RecordedWrite(id, mode, file.address(), values, startMillis, context.nowMillis(), response));
         if (response.outcome() == Outcome.BUSY || response.outcome() == Outcome.UNKNOWN)
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
         return response.outcome();
     }
 
-    private WriteResponse send(Mode mode, WorkloadFile file, Request request) throws InterruptedException {
+    private WriteResponse send(RestClient node, Mode mode, WorkloadFile file, Request request)
+            throws InterruptedException {
         try {
-            HttpResponse<String> response =
-                    context.drawNode(random).send(request.method(), request.path(), request.body());
+            HttpResponse<String> response = context.sendWrite(node, request.method(), request.path(), request.body());
             JsonNode body = JSON.readTree(response.body());
             if (mode == Mode.ROLLOUT && response.statusCode() / 100 == 2)
-                return follow(body.path("number").asText(), file);
+                return follow(body.path("number").asText(), "", file);
             if (response.statusCode() != 202) return ResponseReader.readWrite(response, body, file);
             String rollout = response.headers().firstValue("Attune-Rollout").orElseThrow();
-            return follow(rollout.substring(rollout.indexOf('/') + 1), file);
+            return follow(rollout.substring(rollout.indexOf('/') + 1), ResponseReader.readNotes(response), file);
         } catch (ConnectException e) {
             return WriteResponse.of(Outcome.BUSY, "", "the node is down");
         } catch (IOException e) {
@@ -205,7 +207,7 @@ final class RandomWriter {
         }
     }
 
-    private WriteResponse follow(String number, WorkloadFile file) throws InterruptedException {
+    private WriteResponse follow(String number, String notes, WorkloadFile file) throws InterruptedException {
         String path = toRolloutsPath() + "/" + number;
         String last = "";
         while (!context.isOverdue()) {
@@ -218,7 +220,7 @@ final class RandomWriter {
                     return WriteResponse.of(Outcome.UNKNOWN, "", "rollout " + number + " is deleted");
                 last = response.body();
                 JsonNode rollout = JSON.readTree(last);
-                if (rollout.path("ended").asBoolean()) return ResponseReader.readRollout(rollout, file);
+                if (rollout.path("ended").asBoolean()) return ResponseReader.readRollout(rollout, notes, file);
                 // A stage whose canaries keep stopping waits for its operator.
                 if (rollout.path("paused").asBoolean()) context.drawNode(random).call("POST", path + "/abort", "");
             } catch (IOException e) {

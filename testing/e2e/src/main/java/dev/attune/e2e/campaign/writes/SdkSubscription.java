@@ -6,17 +6,19 @@ import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.model.config.InstanceSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** One client with one subscription. {@link SdkVersion} loads it beside any released SDK, so its signatures have only types of the JDK. */
-public final class SdkSubscription implements Predicate<Consumer<Map<String, String>>>, AutoCloseable {
+public final class SdkSubscription implements Predicate<Consumer<Map<String, String>>>, BooleanSupplier, AutoCloseable {
     private final AttuneClient client;
     private final InstanceSpec instance;
     private final ConfigParticipant participant;
@@ -40,6 +42,7 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
                 .endpoints(endpoints)
                 .token(token)
                 .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
                 .build();
         participant = new ConfigParticipant() {
             @Override
@@ -74,6 +77,12 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
         values.keySet().retainAll(keys);
         values.remove(WorkloadFile.IMPORT_KEY);
         return values;
+    }
+
+    /** Returns whether the client is connected. */
+    @Override
+    public boolean getAsBoolean() {
+        return client.isConnected();
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,7 +23,8 @@ public final class SdkVersion {
     }
 
     /** See {@link SdkSubscription}. */
-    record Client(Predicate<Consumer<Map<String, String>>> subscribe, AutoCloseable connection) {}
+    record Client(
+            Predicate<Consumer<Map<String, String>>> subscribe, BooleanSupplier connected, AutoCloseable connection) {}
 
     public static SdkVersion ofThisBuild() {
         return new SdkVersion(SdkSubscription.class);
@@ -48,6 +50,7 @@ public final class SdkVersion {
             Function<Map<String, String>, String> apply)
             throws ReflectiveOperationException {
         Object client = subscriptions.newInstance(endpoints, token, address, validate, apply);
-        return new Client((Predicate<Consumer<Map<String, String>>>) client, (AutoCloseable) client);
+        return new Client(
+                (Predicate<Consumer<Map<String, String>>>) client, (BooleanSupplier) client, (AutoCloseable) client);
     }
 }

@@ -4,11 +4,14 @@ import dev.attune.simulator.outcome.InstanceEvent.Kind;
 import dev.attune.simulator.outcome.RecordingApplication;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an instance on a thread of its own: it stops, freezes and crashes it at random, and starts it again. */
 final class SupervisedInstance {
     private static final long TICK_MILLIS = 500;
+    // A node expects a voter back for five seconds, and this is measured only to a tick.
+    private static final long ABSENCE_MILLIS = 5_000 - TICK_MILLIS;
     private static final int TICKS_PER_FAULT = 120;
 
     private final WorkloadContext context;
@@ -70,7 +73,8 @@ final class SupervisedInstance {
             }
             process.record(Kind.STARTED);
             current = process;
-            supervise(process, sockets);
+            sockets.onReconnecting(() -> process.record(Kind.RECONNECTING));
+            supervise(process, sockets, client.connected());
         } finally {
             current = null;
             client.connection().close();
@@ -79,8 +83,17 @@ final class SupervisedInstance {
     }
 
     /** Returns when the process has crashed, or is to stop. */
-    private void supervise(InstanceProcess process, InstanceSockets sockets) throws InterruptedException {
+    private void supervise(InstanceProcess process, InstanceSockets sockets, BooleanSupplier connected)
+            throws InterruptedException {
+        long seenMillis = context.nowMillis();
+        boolean wasConnected = false;
         while (!process.awaitEnd(TICK_MILLIS) && !context.isClosed()) {
+            if (context.nowMillis() - Math.max(seenMillis, context.lastOutageMillis()) > ABSENCE_MILLIS)
+                process.record(Kind.ABSENT);
+            // A connection that breaks again at once may never have carried the subscription.
+            boolean isConnected = connected.getAsBoolean();
+            if (wasConnected && isConnected) seenMillis = context.nowMillis();
+            wasConnected = isConnected;
             if (!faulty || context.isHealing() || random.nextInt(TICKS_PER_FAULT) != 0) continue;
             switch (random.nextInt(3)) {
                 case 0 -> process.crash();

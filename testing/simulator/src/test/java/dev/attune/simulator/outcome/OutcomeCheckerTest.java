@@ -1,0 +1,263 @@
+package dev.attune.simulator.outcome;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.simulator.check.Violation;
+import dev.attune.simulator.outcome.InstanceEvent.Kind;
+import dev.attune.simulator.outcome.RecordedWrite.Mode;
+import dev.attune.simulator.outcome.WriteHistory.FinalFile;
+import dev.attune.simulator.outcome.WriteHistory.FinalInstance;
+import dev.attune.simulator.outcome.WriteHistory.ListedRelease;
+import dev.attune.simulator.outcome.WriteHistory.ReportedStatus;
+import dev.attune.simulator.outcome.WriteResponse.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Each history has a file with the keys a and b, two running instances, and a write of a=new from 100 to 200 ms. */
+final class OutcomeCheckerTest {
+    private static final String ONE = "orders/1";
+    private static final String TWO = "orders/2";
+    private static final Map<String, String> OLD = Map.of("a", "old", "b", "old");
+    private static final Map<String, String> NEW = Map.of("a", "new", "b", "old");
+
+    private final List<RecordedWrite> writes = new ArrayList<>();
+    private final List<InstanceEvent> events = new ArrayList<>();
+    private final List<ListedRelease> releases = new ArrayList<>();
+    private final List<FinalInstance> instances = new ArrayList<>();
+    private Map<String, String> current = OLD;
+    private boolean healthyNodes = true;
+    private boolean locked;
+
+    OutcomeCheckerTest() {
+        writes.add(
+                new RecordedWrite("old", Mode.CHECKED, "file", OLD, 0, 1, WriteResponse.of(Outcome.RELEASED, "", "")));
+        list("old", OLD, true);
+        for (String each : List.of(ONE, TWO)) events.add(new InstanceEvent(10, each, Kind.STARTED, ""));
+    }
+
+    @Test
+    void successThatAllApplied_passes() {
+        succeed(2, 0);
+        did(ONE, Kind.APPLIED);
+        did(TWO, Kind.APPLIED);
+        expect();
+    }
+
+    @Test
+    void successThatCountsAFailedInstance_isReportedWithItsEvidence() {
+        succeed(2, 0);
+        did(ONE, Kind.APPLIED);
+        did(TWO, Kind.FAILED);
+        expect(Violation.Kind.FALSE_COUNT);
+        assertThat(check().get(0).detail()).contains("100..200 new CHECKED", "the response", "150 orders/2 FAILED new");
+    }
+
+    @Test
+    void successBeforeItsConfirmation_isReported() {
+        succeed(1, 1);
+        events.add(new InstanceEvent(201, ONE, Kind.APPLIED, "new"));
+        expect(Violation.Kind.FALSE_COUNT);
+    }
+
+    @Test
+    void failureOfAnInstanceThatTheResponseOmits_isReportedOnHealthyNodes() {
+        succeed(1, 0);
+        did(ONE, Kind.APPLIED);
+        did(TWO, Kind.FAILED);
+        expect(Violation.Kind.OBJECTION_IGNORED);
+        healthyNodes = false;
+        expect();
+    }
+
+    @Test
+    void failureOfAnInstanceThatTheResponseMissed_passes() {
+        succeed(1, 1);
+        did(ONE, Kind.APPLIED);
+        did(TWO, Kind.FAILED);
+        expect();
+    }
+
+    @Test
+    void successAfterAllVotersCrashed_isReported() {
+        succeed(0, 2);
+        voteAndEnd(Kind.CRASHED);
+        expect(Violation.Kind.UNCONFIRMED_SUCCESS);
+    }
+
+    @Test
+    void successAfterAllVotersStopped_passes() {
+        succeed(0, 0);
+        voteAndEnd(Kind.STOPPED);
+        expect();
+    }
+
+    @Test
+    void successWithoutAskingRunningInstances_isReportedUnlessTheyWereLongGone() {
+        healthyNodes = false;
+        succeed(0, 0);
+        expect(Violation.Kind.VOTE_SKIPPED);
+        for (String each : List.of(ONE, TWO)) events.add(new InstanceEvent(90, each, Kind.RECONNECTING, ""));
+        expect(Violation.Kind.VOTE_SKIPPED);
+        for (String each : List.of(ONE, TWO)) events.add(new InstanceEvent(95, each, Kind.ABSENT, ""));
+        expect();
+    }
+
+    @Test
+    void successThatNamesItsUncheckedApplication_passes() {
+        succeed(0, 2, "orders");
+        expect();
+    }
+
+    @Test
+    void successThatIsTakenBack_isReported() {
+        succeed(1, 1);
+        did(ONE, Kind.APPLIED);
+        current = OLD;
+        expect(Violation.Kind.SUCCESS_UNDONE);
+    }
+
+    @Test
+    void refusal_needsTheRejectionOfTheNamedInstance() {
+        respond(Outcome.REFUSED, ONE);
+        did(TWO, Kind.REJECTED);
+        events.add(new InstanceEvent(150, ONE, Kind.REJECTED, "old"));
+        expect(Violation.Kind.WRONG_BLAME);
+        did(ONE, Kind.REJECTED);
+        expect();
+    }
+
+    @Test
+    void busyWriteThatAnInstanceRan_isReported() {
+        respond(Outcome.BUSY, "");
+        did(ONE, Kind.APPLYING);
+        expect(Violation.Kind.REFUSED_BUT_RUN);
+    }
+
+    @Test
+    void rollback_needsTheFailureOfTheNamedInstance() {
+        rollBack(ONE);
+        did(ONE, Kind.APPLIED);
+        expect(Violation.Kind.WRONG_BLAME);
+        did(ONE, Kind.IN_BAD_UPDATE);
+        expect();
+    }
+
+    @Test
+    void rollbackOfAConfirmedWrite_needsAnUrgentWrite() {
+        rollBack("");
+        expect();
+        did(ONE, Kind.APPLIED);
+        expect(Violation.Kind.NEEDLESS_ROLLBACK);
+        writeUrgently(Map.of("b", "urgent"), Map.of("a", "old", "b", "urgent"));
+        expect();
+    }
+
+    @Test
+    void failedValueInsideALaterRelease_isReported() {
+        rollBack(ONE);
+        did(ONE, Kind.FAILED);
+        writeUrgently(Map.of("b", "urgent"), Map.of("a", "new", "b", "urgent"));
+        expect(Violation.Kind.FAILED_VALUE_KEPT);
+    }
+
+    @Test
+    void failedValueThatAnUrgentWriteForces_mustStay() {
+        rollBack(ONE);
+        did(ONE, Kind.FAILED);
+        writeUrgently(Map.of("a", "new"), NEW);
+        expect();
+        current = OLD;
+        expect(Violation.Kind.SUCCESS_UNDONE);
+    }
+
+    @Test
+    void historyThatContradictsTheResponse_isReported() {
+        respond(Outcome.ROLLED_BACK, "");
+        list("new", NEW, true);
+        current = OLD;
+        expect(Violation.Kind.VIEWS_DIFFER);
+    }
+
+    @Test
+    void unknownOutcome_isCheckedAsTheHistoryShowsIt() {
+        respond(Outcome.UNKNOWN, "");
+        voteAndEnd(Kind.CRASHED);
+        expect();
+        did(ONE, Kind.APPLYING);
+        expect(Violation.Kind.REFUSED_BUT_RUN);
+        list("new", NEW, true);
+        expect(Violation.Kind.UNCONFIRMED_SUCCESS);
+    }
+
+    @Test
+    void openWriteAndLockedFile_areReported() {
+        respond(Outcome.OPEN, "");
+        locked = true;
+        expect(Violation.Kind.NEVER_ENDED, Violation.Kind.FILE_LOCKED);
+    }
+
+    @Test
+    void statusOfAnInstance_mustMatchWhatItRuns() {
+        instances.add(new FinalInstance(ONE, OLD, ReportedStatus.CURRENT));
+        expect();
+        for (ReportedStatus status : ReportedStatus.values()) {
+            instances.set(0, new FinalInstance(ONE, NEW, status));
+            expect(Violation.Kind.WRONG_STATUS);
+        }
+        instances.set(0, new FinalInstance(ONE, NEW, ReportedStatus.BROKEN));
+        events.add(new InstanceEvent(150, ONE, Kind.FAILED, "old"));
+        expect();
+    }
+
+    private void write(WriteResponse response) {
+        writes.add(new RecordedWrite("new", Mode.CHECKED, "file", Map.of("a", "new"), 100, 200, response));
+    }
+
+    private void respond(Outcome outcome, String blamed) {
+        write(WriteResponse.of(outcome, blamed, ""));
+    }
+
+    private void succeed(int applied, int missed, String... unchecked) {
+        write(new WriteResponse(Outcome.RELEASED, 2, applied, missed, Set.of(unchecked), "", "the response"));
+        list("new", NEW, true);
+    }
+
+    private void rollBack(String blamed) {
+        respond(Outcome.ROLLED_BACK, blamed);
+        list("new", NEW, false);
+    }
+
+    private void writeUrgently(Map<String, String> values, Map<String, String> content) {
+        writes.add(new RecordedWrite(
+                "urgent", Mode.IMMEDIATE, "file", values, 120, 130, WriteResponse.of(Outcome.RELEASED, "", "")));
+        list("urgent", content, true);
+    }
+
+    private void list(String write, Map<String, String> values, boolean released) {
+        releases.add(new ListedRelease(releases.size() + 1, write, values, released));
+        if (released) current = values;
+    }
+
+    private void did(String instance, Kind kind) {
+        events.add(new InstanceEvent(150, instance, kind, "new"));
+    }
+
+    private void voteAndEnd(Kind end) {
+        for (String each : List.of(ONE, TWO)) {
+            did(each, Kind.ACCEPTED);
+            events.add(new InstanceEvent(160, each, end, ""));
+        }
+    }
+
+    private List<Violation> check() {
+        FinalFile file = new FinalFile("file", List.of("orders"), releases, current, locked);
+        return OutcomeChecker.check(new WriteHistory(writes, events, List.of(file), instances, healthyNodes));
+    }
+
+    private void expect(Violation.Kind... kinds) {
+        assertThat(check()).extracting(Violation::kind).containsExactly(kinds);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.attune.simulator.writes;
+
+import dev.attune.model.rollout.Answer;
+import dev.attune.rollout.rules.Response;
+import dev.attune.rollout.write.ReleaseEvidence;
+import dev.attune.rollout.write.VoterRoster;
+import dev.attune.rollout.write.WriteDecision;
+import dev.attune.rollout.write.WriteVerdict;
+import dev.attune.simulator.check.Violation;
+import java.util.Optional;
+import java.util.Set;
+
+/** Bugs that a released version had, each with the violation that shows it. */
+enum WriteMutant implements WriteParts {
+    /** A report on the instance's latest update counts for whichever write has asked. */
+    REPORT_OF_ANOTHER_WRITE(Violation.Kind.FALSE_COUNT) {
+        @Override
+        public Optional<Answer> attribute(ReleaseEvidence evidence, Answer answer) {
+            return Optional.of(answer);
+        }
+    },
+    /** A write succeeds as soon as nobody is waited for, even if all its voters have crashed. */
+    SUCCESS_WITHOUT_CONFIRMATION(Violation.Kind.UNCONFIRMED_SUCCESS) {
+        @Override
+        public Optional<WriteVerdict> decide(WriteDecision decision, long nowMillis) {
+            return decision.decide(nowMillis)
+                    .map(verdict -> verdict.kind() == WriteVerdict.Kind.HAND_OVER
+                                    && !verdict.tally().has(Response.State.AWAITED)
+                            ? new WriteVerdict(WriteVerdict.Kind.RELEASE, "", verdict.tally())
+                            : verdict);
+        }
+    },
+    /** A restarted node does not expect its voters back. */
+    VOTERS_FORGOTTEN_AT_RESTART(Violation.Kind.VOTE_SKIPPED) {
+        @Override
+        public VoterRoster readRoster(VoterRoster stored) {
+            return new VoterRoster(stored.nodes(), Set.of());
+        }
+    },
+    /** An urgent write of another key carries along the value of an open write. */
+    URGENT_WRITE_MISSES_THE_LOCK(Violation.Kind.FAILED_VALUE_KEPT) {
+        @Override
+        public boolean seesOpenWrites() {
+            return false;
+        }
+    };
+
+    final Violation.Kind shownBy;
+
+    WriteMutant(Violation.Kind shownBy) {
+        this.shownBy = shownBy;
+    }
+}

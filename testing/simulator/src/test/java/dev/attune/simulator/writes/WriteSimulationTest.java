@@ -1,0 +1,57 @@
+package dev.attune.simulator.writes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.simulator.run.SeedRunner;
+import dev.attune.simulator.run.SeedSummary;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@DisplayName("R13: what Attune says of a checked write is what the instances run")
+final class WriteSimulationTest {
+    private static final int SEEDS = 2_000;
+
+    @Test
+    void firstSeeds_haveTrueOutcomes() {
+        for (long seed = 1; seed <= 200; seed++)
+            assertThat(WriteSimulation.run(seed, WriteParts.real(), null).failure())
+                    .as("seed %d", seed)
+                    .isNull();
+    }
+
+    @Test
+    @Tag("full")
+    void manySeeds_haveTrueOutcomesAndReachEverySituation() throws InterruptedException {
+        SeedSummary summary = new SeedSummary();
+        new SeedRunner(seed -> WriteSimulation.run(seed, WriteParts.real(), null), 2, 3).run(1, SEEDS, summary);
+        assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
+                .isEmpty();
+        assertThat(summary.unreached()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @EnumSource(WriteMutant.class)
+    void injectedBug_isFound(WriteMutant mutant) {
+        OptionalLong found = LongStream.rangeClosed(1, SEEDS)
+                .filter(seed -> String.valueOf(
+                                WriteSimulation.run(seed, mutant, null).failure())
+                        .contains(mutant.shownBy.name()))
+                .findFirst();
+        System.out.println(mutant + ": " + found);
+        assertThat(found).isPresent();
+    }
+
+    @Test
+    void sameSeed_givesTheSameTrace() {
+        for (long seed = 1; seed <= 20; seed++)
+            assertThat(WriteSimulation.run(seed, WriteParts.real(), null).traceHash())
+                    .isEqualTo(
+                            WriteSimulation.run(seed, WriteParts.real(), null).traceHash());
+    }
+}

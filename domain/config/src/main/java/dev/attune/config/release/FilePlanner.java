@@ -326,6 +326,12 @@ public final class FilePlanner {
         return new FilePlan.Move(guarded(file, Optional.of(pointer), also, List.of(put)), placed.stable());
     }
 
+    /** Adds a lock to the planned write of a pointer. */
+    public static Operation lock(Operation.Put pointer, RolloutLock lock) {
+        return Operation.Put.of(
+                pointer.key(), Pointer.decode(pointer.value(), 0).withHold(lock).encode());
+    }
+
     /** Returns the transaction that locks, unlocks or undoes a write that has passed the gate. */
     public static Operation.Txn settle(Coordinate file, Pointer read, Pointer next) {
         Operation put = Operation.Put.of(FileKeys.pointer(file), next.encode());

@@ -195,7 +195,7 @@ public record Pointer(
     }
 
     /** Reads what {@link #encode} wrote at this revision. */
-    public static Pointer decode(Bytes stored, long revision) {
+    static Pointer decode(Bytes stored, long revision) {
         Decoder in = new Decoder(stored);
         int form = in.byteValue();
         if (form < FORM || form > FORM_HELD)

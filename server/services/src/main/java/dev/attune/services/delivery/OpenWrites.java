@@ -1,6 +1,7 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.model.AttuneException;
@@ -81,9 +82,7 @@ final class OpenWrites {
         for (Operation each : planned) {
             if (each instanceof Operation.Put put && moves.containsKey(put.key())) {
                 FileMove move = moves.get(put.key());
-                Pointer locked =
-                        Pointer.decode(put.value(), 0).withHold(RolloutLock.of(number, move.after(), move.before()));
-                steps.opening.add(Operation.Put.of(put.key(), locked.encode()));
+                steps.opening.add(FilePlanner.lock(put, RolloutLock.of(number, move.after(), move.before())));
                 steps.closing.add(put);
             } else {
                 steps.opening.add(each);

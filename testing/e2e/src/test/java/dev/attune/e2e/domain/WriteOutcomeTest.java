@@ -33,6 +33,7 @@ final class WriteOutcomeTest extends VotingFixture {
         connect("i1", new SlowApplier());
         var failing = startOpenWrite();
         putAsync("other.properties?strategy=immediate", "note=1").join();
+        assertThat(putAsync("app.properties", "size=2").join().statusCode()).isEqualTo(429);
         assertThat(failing.join().statusCode()).isEqualTo(202);
         write("source/app.properties", "size=9\n");
         assertThat(ok("apply " + environment + "/orders source --dry-run")).contains("1 in a rollout");
@@ -85,6 +86,15 @@ final class WriteOutcomeTest extends VotingFixture {
         assertThat(releaseCanary("size=2", 0, "")).contains("applied on 1 of 1 instances");
         releaseCanary("size=bad", 0, " --force");
         assertThat(ok("get " + file)).startsWith("size=bad");
+    }
+
+    @Test
+    void instanceThatKeepsItsCanaryRelease_isNoVoter() {
+        node.ok("size=2", "canary", "set", file, "trial", "--percent", "100", "-f", "-");
+        connect("i1", new Pool());
+
+        assertThat(putAsync("app.properties", "size=bad").join().headers().firstValue("Attune-Votes"))
+                .contains("0");
     }
 
     @Test

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -38,8 +40,8 @@ final class ReleasedCommandsTest {
     }
 
     /** Lines {@code command subcommand: options}, each option with {@code =} when it takes a value. */
-    private static List<String> released() throws Exception {
-        try (InputStream in = ReleasedCommandsTest.class.getResourceAsStream("released-0c429f6.txt")) {
+    private static List<String> released(String file) throws Exception {
+        try (InputStream in = ReleasedCommandsTest.class.getResourceAsStream(file)) {
             assertThat(in).isNotNull();
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -48,12 +50,13 @@ final class ReleasedCommandsTest {
         }
     }
 
-    @Test
-    void everyReleasedCommandAndOption_isStillUnderstood() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"released-0c429f6.txt", "released-0b4cc7c4.txt"})
+    void everyReleasedCommandAndOption_isStillUnderstood(String file) throws Exception {
         CommandLine root = commands();
         List<String> missing = new ArrayList<>();
-        String forAll = released().get(0).split(":", -1)[1];
-        for (String line : released()) {
+        String forAll = released(file).get(0).split(":", -1)[1];
+        for (String line : released(file)) {
             String[] parts = line.split(":", -1);
             CommandLine command = root;
             for (String name : parts[0].split(" ", -1))

@@ -77,6 +77,7 @@ public record CompatibilityLevel(int number) {
                 "attune get -o json, watch, application effective and application variables (env) mask secrets. Scripts need --reveal."),
         READABLE_OUTPUT(
                 3, "Commands print settings as tables and states as words, also into a pipe. Scripts need -o json."),
+        METRIC_SETTINGS_MERGED(3, "attune metrics settings changes only the given options. --clear replaces all."),
         SET_TAKES_ONE_PAIR(3, "attune set refuses two KEY=VALUE arguments instead of using the first as the key."),
         OVERLAYS_KEEP_SECRETS(3, "A key that is secret in the default file is encrypted when an overlay adds it."),
         EMERGENCIES_STAY(3, "apply and promote refuse to undo an emergency release."),

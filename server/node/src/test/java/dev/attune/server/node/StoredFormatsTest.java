@@ -153,6 +153,36 @@ final class StoredFormatsTest {
         assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 4");
     }
 
+    @ParameterizedTest
+    @EnumSource(Engine.class)
+    void aDirectoryOf0b4cc7c4_opensWhole_andKeepsItsLevelAndFormat(Engine engine) throws Exception {
+        unpack("/format-3/0b4cc7c4-" + engine + ".zip");
+        NodeOptions options =
+                NodeOptions.single(new MemberId("n1"), directory, 0, 0).withEngine(engine);
+        Path identity = directory.resolve("identity.properties");
+        String marked = Files.readString(identity);
+        Coordinate file = new Coordinate("prod", "orders", Coordinate.DEFAULT_CLUSTER, "application.yaml");
+
+        for (int start = 0; start < 2; start++) {
+            try (AttuneNode node = AttuneNode.start(options, cause -> {})) {
+                node.ready().get(60, TimeUnit.SECONDS);
+                KeyspaceClient reads = new KeyspaceClient(node.core().keyspace());
+                FileView view = FileServices.create(node.core().keyspace(), Clock.systemUTC())
+                        .reader()
+                        .read(new Principal("ada", Optional.of(Role.ADMIN), "id"), file, ReadLevel.LINEARIZABLE);
+
+                // An instance voted on the writes, and the last one was rolled back.
+                assertThat(view.release().text().toUtf8()).isEqualTo("size: 2\n");
+                assertThat(releases(reads)).hasSize(3);
+                assertThat(value(reads, "plain")).isEqualTo("value");
+                assertThat(reads.compatibilityLevel().number()).isEqualTo(3);
+            }
+            assertThat(Files.readString(identity)).contains("format 3").isEqualTo(marked);
+            // The second start replays the log.
+            MvRevisionStore.delete(DataDirectory.state(directory));
+        }
+    }
+
     private static String value(KeyspaceClient reads, String key) throws Exception {
         return reads.one(Bytes.utf8(key), ReadLevel.LINEARIZABLE)
                 .orElseThrow()

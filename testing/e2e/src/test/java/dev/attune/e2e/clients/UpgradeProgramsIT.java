@@ -87,6 +87,7 @@ final class UpgradeProgramsIT {
                 assertThat(sendRequests()).isEqualTo(requests);
                 assertThat(runCommands(released)).isEqualTo(commands);
                 assertThat(runCommands(current)).isEqualTo(commands);
+                checkMetricSettings(cluster.cli());
                 put("orders", "application.properties", "greeting=again\n");
                 awaitGreeting(application, "again");
                 checkRaisedLevel(cluster.cli(), current, requests);
@@ -101,11 +102,21 @@ final class UpgradeProgramsIT {
         }
     }
 
-    private void checkRaisedLevel(CliProcess cli, Command current, Map<String, String> before) throws Exception {
-        int level = administrator
+    private int readLevel() throws Exception {
+        return administrator
                 .json("GET", "/api/v1/cluster/level", "")
                 .path("level")
                 .asInt();
+    }
+
+    private void checkMetricSettings(CliProcess cli) throws Exception {
+        cli.runOrFail("metrics", "settings", "prod/orders", "--keep", "queue_size");
+        String settings = cli.runOrFail("metrics", "settings", "prod/orders", "--label", "metrics");
+        assertThat(settings.contains("queue_size")).as(settings).isEqualTo(readLevel() >= 3);
+    }
+
+    private void checkRaisedLevel(CliProcess cli, Command current, Map<String, String> before) throws Exception {
+        int level = readLevel();
         boolean wasFirstLevel = level == 0;
         assertThat(cli.runOrFail("cluster", "doctor")).contains("attune cluster level");
         String preview = cli.runOrFail("cluster", "level");

@@ -11,9 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts that call the API of a release keep working: each route is still there, with each of its parameters. */
 @Timeout(120)
@@ -21,10 +22,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("full")
 final class ReleasedRoutesTest {
 
-    @Test
-    void everyReleasedRoute_isStillAnswered(TestServer server) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"routes-0c429f6.txt", "routes-0b4cc7c4.txt"})
+    void everyReleasedRoute_isStillAnswered(String file, TestServer server) throws Exception {
         List<String> missing = new ArrayList<>();
-        for (String line : Recorded.lines("routes-0c429f6.txt")) {
+        for (String line : Recorded.lines(file)) {
             String[] parts = line.split(" ", -1);
             String query = parts.length > 2 ? parts[2] + "=1" : "";
             String answer = answer(server, parts[0], parts[1].replaceAll("\\{[a-z*]+}", "x") + query);

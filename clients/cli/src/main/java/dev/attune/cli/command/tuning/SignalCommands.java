@@ -23,6 +23,7 @@ import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Sparkline;
 import dev.attune.cli.output.Table;
+import dev.attune.config.settings.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -332,7 +333,7 @@ public final class SignalCommands {
     @Command(
             description = {
                 "Configure scrape targets and metric history. Attune records the history of the metrics that you select, even when nobody queries them.",
-                "Without options, the command prints the settings. An option replaces its own setting, and leaves the others as they are."
+                "Without options, the command prints the settings. An option replaces its own setting, and leaves the others as they are. Below compatibility level 3, it removes them."
             })
     static final class Settings extends BaseCommand {
         @Mixin
@@ -386,7 +387,8 @@ public final class SignalCommands {
         }
 
         private SignalSettingsRequest mergeOptions() {
-            if (clear) return new SignalSettingsRequest(keep, targets, orEmpty(label), requests);
+            if (clear || !context.enables(CompatibilityLevel.Behavior.METRIC_SETTINGS_MERGED))
+                return new SignalSettingsRequest(keep, targets, orEmpty(label), requests);
             SignalSettingsResponse stored = context.client()
                     .call(ApiRequest.get(which.path().resolve("settings")), SignalSettingsResponse.class)
                     .body();

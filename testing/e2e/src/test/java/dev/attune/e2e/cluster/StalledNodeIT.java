@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.e2e.campaign.site.FaultLibrary;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes. The disk of n1 stalls while it leads, and then gets full while it follows. */
 @Timeout(900)
-@Needs({"strace", SmallDisk.REQUIREMENT})
+@Needs({"cc", SmallDisk.REQUIREMENT})
 final class StalledNodeIT {
     private static final String FILE = "prod/orders/application.properties";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -38,6 +39,8 @@ final class StalledNodeIT {
     void nodeThatCannotApplyWrites_stepsAsideUntilItHasCaughtUp(String engine) throws Exception {
         ServerCluster cluster = ServerCluster.prepare(3, directory, engine).withArguments("--no-client-balancing");
         ServerProcess node = cluster.servers().get(0);
+        FaultLibrary.Controls faults = new FaultLibrary(directory).at(directory.resolve("faults"));
+        node.useEnvironment(faults.environment());
         try (SmallDisk disk = SmallDisk.mount(node.dataDirectory(), 256);
                 cluster) {
             cluster.start();
@@ -48,7 +51,10 @@ final class StalledNodeIT {
                 assertThat(cluster.leader()).isSameAs(node);
             });
 
-            checkFault(cluster, cli, "is stalled", () -> FailingSync.stall(node));
+            checkFault(cluster, cli, "is stalled", () -> {
+                faults.stall(true);
+                return () -> faults.stall(false);
+            });
             checkFault(cluster, cli, "is almost full", () -> {
                 disk.fill();
                 return disk::free;
@@ -65,11 +71,8 @@ final class StalledNodeIT {
             Config config = client.config(InstanceSpec.of("i" + size, "prod", "orders"));
             AutoCloseable fault = inject.call();
             try (fault) {
-                // A stalled Raft leader still applies what its followers store, so the writes continue.
-                eventually(() -> {
-                    cli.ok("size=" + ++size, "put", FILE, "--strategy", "immediate");
-                    assertThat(client.connectionStatus()).matches("connected to n[23]");
-                });
+                eventually(() -> cli.ok("size=" + ++size, "put", FILE, "--strategy", "immediate"));
+                eventually(() -> assertThat(client.connectionStatus()).matches("connected to n[23]"));
                 eventually(() -> assertThat(config.getInt("size", 0)).isEqualTo(size));
 
                 eventually(() ->

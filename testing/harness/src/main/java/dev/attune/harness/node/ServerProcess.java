@@ -29,6 +29,7 @@ public final class ServerProcess {
     private final RestClient api;
     private final List<String> arguments;
     private final JvmSetup jvm;
+    private volatile Map<String, String> environment = Map.of();
     private Path javaHome = Path.of(System.getProperty("java.home"));
     private ClassArchive classes;
     private volatile @Nullable RunningProcess process;
@@ -103,6 +104,11 @@ public final class ServerProcess {
         return directory.resolve("server.log");
     }
 
+    /** Sets further environment variables from the next start on. */
+    public void useEnvironment(Map<String, String> variables) {
+        environment = Map.copyOf(variables);
+    }
+
     /** Uses another JDK from the next start on. */
     public void useJdk(Path home) {
         javaHome = home;
@@ -138,6 +144,7 @@ public final class ServerProcess {
                 .arguments("-cp", classes.classPath(), MAIN_CLASS)
                 .arguments(arguments)
                 .environment(jvm.environment())
+                .environment(environment)
                 .output(log())
                 .start();
     }

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /** A small library in C that is preloaded into a node, to move its wall clock and stall its fsyncs. */
-final class FaultLibrary {
+public final class FaultLibrary {
     private final Path library;
 
     /** Compiles the library into {@code directory}. */
-    FaultLibrary(Path directory) throws IOException, InterruptedException {
+    public FaultLibrary(Path directory) throws IOException, InterruptedException {
         Path source = directory.resolve("faults.c");
         library = directory.resolve("faults.so");
         try (InputStream text = FaultLibrary.class.getResourceAsStream("faults.c")) {
@@ -26,7 +26,7 @@ final class FaultLibrary {
     }
 
     /** Returns the controls of one process, which are stored in {@code file}. No fault is active. */
-    Controls at(Path file) throws IOException {
+    public Controls at(Path file) throws IOException {
         Files.write(file, new byte[2 * Long.BYTES]);
         return new Controls(file, Map.of("LD_PRELOAD", library.toString(), "ATTUNE_FAULTS", file.toString()));
     }
@@ -36,13 +36,13 @@ final class FaultLibrary {
      *
      * @param environment that puts a process under it
      */
-    record Controls(Path file, Map<String, String> environment) {
+    public record Controls(Path file, Map<String, String> environment) {
         /** Sets its clock so far after the machine's, at once. */
         void move(Duration offset) throws IOException {
             write(0, offset.toNanos());
         }
 
-        void stall(boolean stalled) throws IOException {
+        public void stall(boolean stalled) throws IOException {
             write(Long.BYTES, stalled ? 1 : 0);
         }
 

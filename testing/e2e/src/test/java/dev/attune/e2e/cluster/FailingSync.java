@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Makes every fsync of a running process fail with EIO or block, using strace, until it is closed. */
+/** Makes every fsync of a running process fail with EIO, using strace, until it is closed. */
 public final class FailingSync implements AutoCloseable {
     private static final String CALLS = "fdatasync,fsync,msync,sync_file_range";
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -24,18 +24,8 @@ public final class FailingSync implements AutoCloseable {
      * @param only the files whose fsyncs fail; none means all
      */
     public static FailingSync attach(ServerProcess server, Path... only) throws IOException, InterruptedException {
-        return inject(server, "error=EIO", only);
-    }
-
-    /** Blocks every fsync of the server. They complete when the result is closed, which must come before killing the server. */
-    public static FailingSync stall(ServerProcess server) throws IOException, InterruptedException {
-        return inject(server, "delay_enter=1800s");
-    }
-
-    private static FailingSync inject(ServerProcess server, String fault, Path... only)
-            throws IOException, InterruptedException {
         ProcessLauncher launcher = ProcessLauncher.of("strace", "-f", "-p", Long.toString(server.pid()))
-                .arguments("-e", "trace=" + CALLS, "-e", "inject=" + CALLS + ":" + fault);
+                .arguments("-e", "trace=" + CALLS, "-e", "inject=" + CALLS + ":error=EIO");
         for (Path file : only) launcher.arguments("-P", file.toRealPath().toString());
         RunningProcess strace = launcher.start();
         strace.awaitLine("attached", TIMEOUT);

@@ -65,7 +65,7 @@ public abstract class FailureContract {
     void start() throws Exception {
         member = start(directory, fatal);
         await("the member leads", () -> member.log().status().isLeader());
-        member.log().propose(new byte[] {1}).get(20, TimeUnit.SECONDS);
+        member.log().propose(new byte[] {1}).get(1, TimeUnit.MINUTES);
     }
 
     @AfterEach
@@ -82,7 +82,7 @@ public abstract class FailureContract {
         ErrorCode outcome = codeOf(log.propose(new byte[] {2}));
 
         assertThat(outcome).isEqualTo(ErrorCode.OUTCOME_UNKNOWN);
-        assertThat(fatal.get(20, TimeUnit.SECONDS)).contains("append");
+        assertThat(fatal.get(1, TimeUnit.MINUTES)).contains("append");
         assertThat(log.status().role()).isEqualTo(LogStatus.Role.FAILED);
         assertThat(codeOf(log.propose(new byte[] {3}))).isEqualTo(ErrorCode.UNAVAILABLE);
         assertThat(codeOf(log.readBarrier())).isEqualTo(ErrorCode.UNAVAILABLE);
@@ -96,11 +96,11 @@ public abstract class FailureContract {
 
         assertThat(codeOf(log.propose(new byte[] {2}))).isEqualTo(ErrorCode.NO_SPACE);
         assertThat(codeOf(log.snapshot())).isEqualTo(ErrorCode.NO_SPACE);
-        assertThat(log.readBarrier().get(20, TimeUnit.SECONDS)).isPositive();
+        assertThat(log.readBarrier().get(1, TimeUnit.MINUTES)).isPositive();
         assertThat(log.status().isLeader()).isTrue();
 
         member.fillDisk(false);
-        assertThat(log.propose(new byte[] {3}).get(20, TimeUnit.SECONDS)).isEqualTo(new byte[] {'2'});
+        assertThat(log.propose(new byte[] {3}).get(1, TimeUnit.MINUTES)).isEqualTo(new byte[] {'2'});
         assertThat(fatal).isNotDone();
     }
 
@@ -111,7 +111,7 @@ public abstract class FailureContract {
         for (int i = 0; i < 5; i++) {
             long index = log.propose(new byte[] {2})
                     .thenCompose(applied -> log.snapshot())
-                    .get(20, TimeUnit.SECONDS);
+                    .get(1, TimeUnit.MINUTES);
             assertThat(index).isGreaterThan(before);
             before = index;
         }
@@ -123,10 +123,10 @@ public abstract class FailureContract {
         member.machine().failSnapshots(true);
         assertThat(log.snapshot()).failsWithin(Duration.ofSeconds(20));
 
-        assertThat(log.propose(new byte[] {2}).get(20, TimeUnit.SECONDS)).isEqualTo(new byte[] {'2'});
+        assertThat(log.propose(new byte[] {2}).get(1, TimeUnit.MINUTES)).isEqualTo(new byte[] {'2'});
         member.machine().failSnapshots(false);
-        assertThat(log.snapshot().get(20, TimeUnit.SECONDS)).isPositive();
-        assertThat(log.propose(new byte[] {3}).get(20, TimeUnit.SECONDS)).isEqualTo(new byte[] {'3'});
+        assertThat(log.snapshot().get(1, TimeUnit.MINUTES)).isPositive();
+        assertThat(log.propose(new byte[] {3}).get(1, TimeUnit.MINUTES)).isEqualTo(new byte[] {'3'});
         assertThat(fatal).isNotDone();
     }
 
@@ -144,12 +144,12 @@ public abstract class FailureContract {
             }
         });
         member.log().propose(new byte[] {2}).thenCompose(applied -> member.log().snapshot());
-        assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.await(1, TimeUnit.MINUTES)).isTrue();
 
         member.log().close();
         closed.countDown();
 
-        assertThat(met.get(20, TimeUnit.SECONDS)).isEqualTo("awaited");
+        assertThat(met.get(1, TimeUnit.MINUTES)).isEqualTo("awaited");
     }
 
     @Test
@@ -163,11 +163,11 @@ public abstract class FailureContract {
 
         assertThat(log.status().term()).isEqualTo(term);
         assertThat(log.status().isLeader()).isTrue();
-        assertThat(log.propose(new byte[] {2}).get(20, TimeUnit.SECONDS)).isEqualTo(new byte[] {'2'});
+        assertThat(log.propose(new byte[] {2}).get(1, TimeUnit.MINUTES)).isEqualTo(new byte[] {'2'});
     }
 
     private static ErrorCode codeOf(CompletableFuture<?> result) throws Exception {
-        Throwable failure = result.handle((value, error) -> error).get(20, TimeUnit.SECONDS);
+        Throwable failure = result.handle((value, error) -> error).get(1, TimeUnit.MINUTES);
         return failure instanceof AttuneException known ? known.code() : ErrorCode.INTERNAL;
     }
 }

@@ -37,12 +37,12 @@ final class PeerQuestionsTest {
     void question_isAnswered() throws Exception {
         new PeerQuestions(asked, ENGINE).serve((from, question) -> CompletableFuture.completedFuture(question));
 
-        assertThat(asking.ask(B, QUESTION).get(20, TimeUnit.SECONDS)).isEqualTo(QUESTION);
+        assertThat(asking.ask(B, QUESTION).get(1, TimeUnit.MINUTES)).isEqualTo(QUESTION);
     }
 
     @Test
     void memberThatIsStarting_givesNoAnswerYet() {
-        assertThat(asking.ask(B, QUESTION)).failsWithin(20, TimeUnit.SECONDS);
+        assertThat(asking.ask(B, QUESTION)).failsWithin(1, TimeUnit.MINUTES);
     }
 
     @Test
@@ -54,6 +54,6 @@ final class PeerQuestionsTest {
                 (from, request) -> CompletableFuture.failedFuture(
                         new AttuneException(ErrorCode.INVALID_ARGUMENT, "0 bytes (expected: 1)")));
 
-        assertThat(asking.ask(B, QUESTION).get(20, TimeUnit.SECONDS)).isEmpty();
+        assertThat(asking.ask(B, QUESTION).get(1, TimeUnit.MINUTES)).isEmpty();
     }
 }

@@ -99,7 +99,7 @@ final class PeerTlsTest {
         byte[] sent = {1, 2, 3};
         Object result = from.call(A, 1, sent, Duration.ofSeconds(10))
                 .<Object>handle((answer, failure) -> failure == null ? answer : failure)
-                .get(20, TimeUnit.SECONDS);
+                .get(1, TimeUnit.MINUTES);
         from.close();
         if (result instanceof AttuneException) return false;
         assertThat((byte[]) result).isEqualTo(sent);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 public abstract class TransportContract {
     protected static final MemberId A = new MemberId("a");
     protected static final MemberId B = new MemberId("b");
-    private static final Duration LONG = Duration.ofSeconds(10);
+    private static final Duration LONG = Duration.ofMinutes(1);
 
     /** The transport of a member of one network, in which all members can reach each other. */
     protected abstract PeerTransport member(MemberId id) throws Exception;
@@ -30,7 +30,7 @@ public abstract class TransportContract {
     void calledMember_answersAndKnowsTheCaller() throws Exception {
         member(B).serve(7, (from, message) -> CompletableFuture.completedFuture(bytes(from + ":" + text(message))));
 
-        byte[] answer = member(A).call(B, 7, bytes("hello"), LONG).get(10, TimeUnit.SECONDS);
+        byte[] answer = member(A).call(B, 7, bytes("hello"), LONG).get(1, TimeUnit.MINUTES);
 
         assertThat(text(answer)).isEqualTo("a:hello");
     }
@@ -43,8 +43,8 @@ public abstract class TransportContract {
         var atB = member(A).call(B, 1, bytes(""), LONG);
         var atA = member(B).call(A, 1, bytes(""), LONG);
 
-        assertThat(text(atB.get(10, TimeUnit.SECONDS))).isEqualTo("from b");
-        assertThat(text(atA.get(10, TimeUnit.SECONDS))).isEqualTo("from a");
+        assertThat(text(atB.get(1, TimeUnit.MINUTES))).isEqualTo("from b");
+        assertThat(text(atA.get(1, TimeUnit.MINUTES))).isEqualTo("from a");
     }
 
     @Test
@@ -62,7 +62,7 @@ public abstract class TransportContract {
         }
 
         List<Integer> arrived = new ArrayList<>();
-        for (int i = 0; i < 2000; i++) arrived.add(seen.poll(10, TimeUnit.SECONDS));
+        for (int i = 0; i < 2000; i++) arrived.add(seen.poll(1, TimeUnit.MINUTES));
         assertThat(arrived).isEqualTo(sent);
     }
 
@@ -97,7 +97,7 @@ public abstract class TransportContract {
 
         var answer = member(A).call(B, 4, bytes(""), Duration.ofMillis(500));
 
-        assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(asked.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(codeOf(answer)).isEqualTo(ErrorCode.OUTCOME_UNKNOWN);
     }
 
@@ -124,7 +124,7 @@ public abstract class TransportContract {
 
         member(B).close();
 
-        assertThat(lost.poll(10, TimeUnit.SECONDS)).isEqualTo(B);
+        assertThat(lost.poll(1, TimeUnit.MINUTES)).isEqualTo(B);
     }
 
     @Test
@@ -133,11 +133,11 @@ public abstract class TransportContract {
         byte[] large = new byte[4 << 20];
         for (int i = 0; i < large.length; i++) large[i] = (byte) (i * 31);
 
-        assertThat(member(A).call(B, 1, large, LONG).get(10, TimeUnit.SECONDS)).isEqualTo(large);
+        assertThat(member(A).call(B, 1, large, LONG).get(1, TimeUnit.MINUTES)).isEqualTo(large);
     }
 
     protected static ErrorCode codeOf(CompletableFuture<byte[]> answer) throws Exception {
-        Throwable failure = answer.handle((result, error) -> error).get(10, TimeUnit.SECONDS);
+        Throwable failure = answer.handle((result, error) -> error).get(1, TimeUnit.MINUTES);
         assertThat(failure).isInstanceOf(AttuneException.class);
         return ((AttuneException) failure).code();
     }

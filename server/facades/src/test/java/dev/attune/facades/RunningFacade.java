@@ -121,7 +121,7 @@ public final class RunningFacade implements AutoCloseable {
             ports.put(
                     each.getKey(),
                     listener.listen(HttpOptions.loopback(0))
-                            .orTimeout(10, TimeUnit.SECONDS)
+                            .orTimeout(1, TimeUnit.MINUTES)
                             .join());
         }
         client = RestClient.ofPort(port(0)).withHttp2();

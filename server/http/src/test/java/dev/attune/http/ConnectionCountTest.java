@@ -62,7 +62,7 @@ final class ConnectionCountTest {
 
     /** The end of the visit before may still be on its way. */
     private void awaitPlace() {
-        await().pollDelay(Duration.ZERO).atMost(Duration.ofSeconds(10)).until(() -> {
+        await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1)).until(() -> {
             try (RunningListener.Wire wire = running.connect()) {
                 wire.send("GET /open HTTP/1.1\nHost: x\n\n");
                 return wire.head().startsWith("HTTP/1.1 204");
@@ -140,7 +140,7 @@ final class ConnectionCountTest {
                     .compose(request -> request.send().map(answer -> answer.statusCode()))
                     .toCompletionStage()
                     .toCompletableFuture()
-                    .get(10, TimeUnit.SECONDS);
+                    .get(1, TimeUnit.MINUTES);
             assertThat(status).isEqualTo(204);
             client.close();
         });

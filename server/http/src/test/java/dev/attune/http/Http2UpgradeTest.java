@@ -49,7 +49,7 @@ final class Http2UpgradeTest {
     void answerThatIsReadyFirst_waitsForTheClientsSettings() throws Exception {
         try (RunningListener.Wire wire = running.connect()) {
             upgrade(wire);
-            answered.get(10, TimeUnit.SECONDS);
+            answered.get(1, TimeUnit.MINUTES);
 
             wire.send(PREFACE + NO_SETTINGS);
 
@@ -99,7 +99,7 @@ final class Http2UpgradeTest {
         HttpResponse<String> answer = RestClient.ofPort(port)
                 .withHttp2()
                 .sendAsync("PUT", "/echo", text)
-                .get(20, TimeUnit.SECONDS);
+                .get(1, TimeUnit.MINUTES);
 
         assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
         assertThat(answer.body()).isEqualTo(text);

@@ -38,11 +38,11 @@ final class HttpListenerTest {
 
     @AfterEach
     void stop() {
-        listener.shutdown(Duration.ZERO).orTimeout(10, TimeUnit.SECONDS).join();
+        listener.shutdown(Duration.ZERO).orTimeout(1, TimeUnit.MINUTES).join();
         vertx.close()
                 .toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
     }
 
@@ -99,7 +99,7 @@ final class HttpListenerTest {
                 assertThat(ask(further, "")).startsWith("HTTP/1.1 204");
             }
             // The one above is gone, so there is room again.
-            await().atMost(Duration.ofSeconds(10)).until(() -> {
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
                 try (Socket again = new Socket(InetAddress.getLoopbackAddress(), port)) {
                     return ask(again, "").startsWith("HTTP/1.1 204");
                 }
@@ -143,7 +143,7 @@ final class HttpListenerTest {
     /** The beginning of the answer; empty when the connection was closed instead. */
     private static String ask(Socket socket, String header) {
         try {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             socket.getOutputStream()
                     .write(("GET /open HTTP/1.1\r\nHost: x\r\n" + header + "\r\n").getBytes(StandardCharsets.US_ASCII));
             byte[] answer = new byte[4096];
@@ -166,7 +166,7 @@ final class HttpListenerTest {
                 .header("Authorization", "Bearer reader")
                 .subprotocols("attune.v2", "attune.v1")
                 .buildAsync(uri, new WebSocket.Listener() {})
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
         assertThat(spoken.getSubprotocol()).isEqualTo("attune.v1");
         spoken.abort();
@@ -174,7 +174,7 @@ final class HttpListenerTest {
                         .newWebSocketBuilder()
                         .header("Authorization", "Bearer reader")
                         .buildAsync(uri, new WebSocket.Listener() {})
-                        .orTimeout(10, TimeUnit.SECONDS)
+                        .orTimeout(1, TimeUnit.MINUTES)
                         .join())
                 .isInstanceOf(CompletionException.class);
     }

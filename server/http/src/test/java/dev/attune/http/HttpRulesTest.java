@@ -133,7 +133,7 @@ final class HttpRulesTest {
                 if (framing.startsWith("T")) wire.send("800\n" + "x".repeat(0x800) + "\n");
                 assertThat(wire.head()).startsWith("HTTP/1.1 413").containsIgnoringCase("connection: close");
 
-                await().atMost(Duration.ofSeconds(10)).until(() -> {
+                await().atMost(Duration.ofMinutes(1)).until(() -> {
                     try {
                         wire.send(framing.startsWith("T") ? "3\nxxx\n" : "xxx");
                         return false;

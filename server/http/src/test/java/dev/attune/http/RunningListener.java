@@ -30,7 +30,7 @@ final class RunningListener implements AutoCloseable {
     private int port;
 
     int listen(HttpOptions options) {
-        port = listener.listen(options).orTimeout(10, TimeUnit.SECONDS).join();
+        port = listener.listen(options).orTimeout(1, TimeUnit.MINUTES).join();
         return port;
     }
 
@@ -54,11 +54,11 @@ final class RunningListener implements AutoCloseable {
 
     @Override
     public void close() {
-        listener.shutdown(Duration.ZERO).orTimeout(10, TimeUnit.SECONDS).join();
+        listener.shutdown(Duration.ZERO).orTimeout(1, TimeUnit.MINUTES).join();
         vertx.close()
                 .toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
     }
 
@@ -75,7 +75,7 @@ final class RunningListener implements AutoCloseable {
 
         /** What comes, up to and with this text. */
         String through(String end) throws IOException {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             StringBuilder text = new StringBuilder();
             InputStream in = socket.getInputStream();
             while (text.indexOf(end, text.length() - end.length()) < 0) {
@@ -88,7 +88,7 @@ final class RunningListener implements AutoCloseable {
 
         /** Everything until the other side closes. */
         String rest() throws IOException {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(60_000);
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
 

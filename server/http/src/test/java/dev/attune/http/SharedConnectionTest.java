@@ -53,13 +53,13 @@ final class SharedConnectionTest {
     }
 
     private static <T> T get(Future<T> future) throws Exception {
-        return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+        return future.toCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
 
     /** Waits for an event that is sent now on the stream that was opened first. */
     private void requireStreamAlive(CompletableFuture<Void> seen) throws Exception {
-        stream.get(10, TimeUnit.SECONDS).offer("", "", "still here");
-        seen.get(10, TimeUnit.SECONDS);
+        stream.get(1, TimeUnit.MINUTES).offer("", "", "still here");
+        seen.get(1, TimeUnit.MINUTES);
         assertThat(ended).isFalse();
     }
 

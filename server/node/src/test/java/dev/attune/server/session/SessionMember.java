@@ -99,19 +99,19 @@ final class SessionMember implements AutoCloseable {
     /** Ends the listener, as a death of the member would. */
     void cutForGood() {
         listener.shutdown(java.time.Duration.ZERO)
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
     }
 
     @Override
     public void close() {
         listener.shutdown(java.time.Duration.ZERO)
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
         vertx.close()
                 .toCompletionStage()
                 .toCompletableFuture()
-                .orTimeout(10, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
     }
 }

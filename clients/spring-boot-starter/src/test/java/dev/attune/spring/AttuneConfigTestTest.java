@@ -1,6 +1,7 @@
 package dev.attune.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.client.config.Config;
 import dev.attune.spring.live.Live;
@@ -47,8 +48,9 @@ class AttuneConfigTestTest {
         server.put("qa", "sliced", "application.yaml", "pool:\n  size: 7\n");
         Started.until(() -> pool.get().size() == 7 && size == 7);
 
-        server.put("qa", "sliced", "application.yaml", "pool:\n  size: many\n");
-        Started.until(() -> config.rejectedUpdate().isPresent());
+        assertThatThrownBy(() -> server.put("qa", "sliced", "application.yaml", "pool:\n  size: many\n"))
+                .hasMessageContaining("rejected");
+        assertThat(config.getInt("pool.size", 0)).isEqualTo(7);
         assertThat(pool.get().size()).isEqualTo(7);
     }
 }

@@ -51,7 +51,8 @@ class LiveTest {
     @Validated
     @ConfigurationProperties("shop")
     static class Shop {
-        @Max(100) private int discount;
+        @Max(100)
+        private int discount;
 
         private int twin;
         private List<String> currencies = List.of();
@@ -194,7 +195,7 @@ class LiveTest {
 
     private static void assertVetoed(TestServer server, Config config, String text, String reason) throws Exception {
         long before = config.vetoedCount();
-        server.put("test", "veto", "application.yaml", text);
+        Started.force(server, "veto", "application.yaml", text);
         until(() -> config.vetoedCount() == before + 1);
         assertThat(config.rejectedUpdate().orElseThrow().reason()).contains(reason);
     }
@@ -219,7 +220,7 @@ class LiveTest {
                 }
             });
             reader.start();
-            for (int i = 2; i <= 40; i++) server.put("test", "mix", "application.yaml", text(i));
+            for (int i = 2; i <= 40; i++) Started.force(server, "mix", "application.yaml", text(i));
             until(() -> consumer.pool.get().size() == 40);
             ended.set(true);
             reader.join();

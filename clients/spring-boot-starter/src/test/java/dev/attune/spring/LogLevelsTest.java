@@ -53,7 +53,7 @@ class LogLevelsTest {
             until(() -> level("org.springframework.web") == Level.DEBUG);
 
             Config config = context.getBean(Config.class);
-            server.put("test", "levels", "application.yaml", "logging.level.levels.start: LOUD\n");
+            Started.force(server, "levels", "application.yaml", "logging.level.levels.start: LOUD\n");
             until(() -> config.vetoedCount() == 1);
             assertThat(config.rejectedUpdate().orElseThrow().reason()).contains("logging.level.levels.start", "LOUD");
 

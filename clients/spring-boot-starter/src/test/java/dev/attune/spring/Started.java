@@ -1,5 +1,6 @@
 package dev.attune.spring;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.config.Config;
@@ -65,7 +66,16 @@ final class Started {
                         .toArray(String[]::new));
     }
 
-    /** Releases {@code application.yaml} and returns when the application has applied, undone or rejected it. */
+    /** Publishes a file without a vote, so that it also reaches an application that rejects it or fails on it. */
+    static void force(TestServer server, String application, String file, String text) {
+        String path = "/api/v1/envs/" + ENVIRONMENT + "/apps/" + application + "/files/" + file;
+        var response = rest(server)
+                .sendAsync("PUT", path + "?strategy=immediate", text)
+                .join();
+        assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+    }
+
+    /** Forces {@code application.yaml} and returns when the application has applied, undone or rejected it. */
     static void release(TestServer server, ConfigurableApplicationContext context, String text)
             throws InterruptedException {
         AttuneConnection connection = context.getBean(AttuneConnection.class);
@@ -73,7 +83,7 @@ final class Started {
         long rejected = config.vetoedCount();
         CountDownLatch applied = new CountDownLatch(1);
         Config.Registration listening = config.onChange(change -> applied.countDown());
-        server.put(ENVIRONMENT, connection.application(), "application.yaml", text);
+        force(server, connection.application(), "application.yaml", text);
         until(() -> applied.getCount() == 0 || config.vetoedCount() > rejected);
         listening.close();
     }

@@ -75,7 +75,7 @@ class StatusTest {
 
             server.put("test", "status", "application.yaml", "greeting: hi\nsize: 2\nover: centre\n");
             until(() -> greeter.greet().equals("hi"));
-            server.put("test", "status", "application.yaml", "greeting: hey\nsize: none\nover: centre\n");
+            Started.force(server, "status", "application.yaml", "greeting: hey\nsize: none\nover: centre\n");
             until(() -> context.getBean(Config.class).vetoedCount() == 1);
 
             Map<String, Object> details = context.getBean(AttuneEndpoint.class).status();

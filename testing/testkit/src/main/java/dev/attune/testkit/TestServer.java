@@ -22,15 +22,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A real single-node Attune server in the test's process, so applications behave as in production. The server listens
+ * A real single-node Attune server in the test's process. The server listens
  * on free loopback ports and stores its data in a temporary directory. Use {@link TestConfig} if a test only needs
  * values.
  */
 @SuppressWarnings("deprecation")
 public abstract sealed class TestServer implements AutoCloseable permits TestCentre {
-    // A new level would change what existing tests see. At this one, a write is published even if an instance rejects
-    // it.
-    private static final CompatibilityLevel LEVEL = new CompatibilityLevel(1);
+    private static final String LEVEL_PROPERTY = "attune.testkit.level";
+    // A higher default would change what existing tests see.
+    private static final String DEFAULT_LEVEL = "1";
     private static final Duration READY = Duration.ofSeconds(60);
 
     private final Path directory;
@@ -49,14 +49,29 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
                 .build();
     }
 
-    /** Starts a server and waits until it is ready. */
+    /**
+     * Starts a server and waits until it is ready. The system property {@code attune.testkit.level} sets its compatibility level, as a
+     * number or {@code newest}. The default is level 1, at which a write is published even if an instance rejects it.
+     */
     public static TestServer start() throws IOException, InterruptedException {
+        String level = System.getProperty(LEVEL_PROPERTY, DEFAULT_LEVEL).strip();
+        if (level.equals("newest")) return start(CompatibilityLevel.NEWEST.number());
+        if (!level.matches("[0-9]{1,9}"))
+            throw new IllegalArgumentException(LEVEL_PROPERTY + ": " + level + " (expected: a number or newest)");
+        return start(Integer.parseInt(level));
+    }
+
+    /** Starts a server with a compatibility level, such as the one that {@code attune cluster level} shows in production. */
+    public static TestServer start(int level) throws IOException, InterruptedException {
+        int newest = CompatibilityLevel.NEWEST.number();
+        if (level < 0 || level > newest)
+            throw new IllegalArgumentException("level: " + level + " (expected: 0.." + newest + ")");
         Path directory = Files.createTempDirectory("attune-test");
         // The consensus engine identifies the members in one process by name, so each needs a unique one.
         String name =
                 "test-" + Long.toUnsignedString(ThreadLocalRandom.current().nextLong(), 36);
         NodeOptions options = NodeOptions.single(new MemberId(name), directory.resolve("data"), 0, 0)
-                .withFirstLevel(LEVEL);
+                .withFirstLevel(new CompatibilityLevel(level));
         AttuneNode node = AttuneNode.start(options, cause -> {});
         try {
             node.ready().get(READY.toSeconds(), TimeUnit.SECONDS);
@@ -82,7 +97,7 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
         return client;
     }
 
-    /** Publishes a file with this content and returns the release number. */
+    /** Publishes a file with this content and returns the release number. From level 2, throws if an instance rejects it. */
     public long put(String environment, String application, String file, String text) {
         Coordinate at = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file);
         return client.files()

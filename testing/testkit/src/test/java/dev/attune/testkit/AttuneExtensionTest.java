@@ -1,6 +1,7 @@
 package dev.attune.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.attune.client.config.Config;
 import dev.attune.client.config.Property;
@@ -11,6 +12,8 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -46,6 +49,33 @@ final class AttuneExtensionTest {
                 assertThat(config.snapshot().files()).containsOnlyKeys("second.yaml");
             }
             assertThat(second.endpoint()).isNotEqualTo(server.endpoint());
+        }
+    }
+
+    @Test
+    void level_isOneUnlessItIsChosen() throws Exception {
+        Properties original = (Properties) System.getProperties().clone();
+        try {
+            System.clearProperty("attune.testkit.level");
+            assertThatCode(AttuneExtensionTest::publishRejectedValue).doesNotThrowAnyException();
+            System.setProperty("attune.testkit.level", "newest");
+            assertThatCode(AttuneExtensionTest::publishRejectedValue).hasMessageContaining("too large");
+            System.setProperty("attune.testkit.level", "99");
+            assertThatCode(TestServer::start).hasMessageContaining("level: 99 (expected: 0..");
+            System.setProperty("attune.testkit.level", "latest");
+            assertThatCode(TestServer::start).hasMessageContaining("a number or newest");
+        } finally {
+            System.setProperties(original);
+        }
+    }
+
+    private static void publishRejectedValue() throws Exception {
+        try (TestServer server = TestServer.start()) {
+            server.put("test", "orders", "app.yaml", "size: 1\n");
+            try (Config config = server.config("i1", "test", "orders")) {
+                config.guard(change -> Optional.of("too large"));
+                server.put("test", "orders", "app.yaml", "size: 2\n");
+            }
         }
     }
 

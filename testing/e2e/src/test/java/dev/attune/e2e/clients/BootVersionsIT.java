@@ -1,12 +1,14 @@
 package dev.attune.e2e.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.AttuneException;
 import dev.attune.spring.live.Live;
 import dev.attune.testkit.TestServer;
@@ -91,9 +93,14 @@ final class BootVersionsIT {
                     .contains("greeting live", "pool.size live", "shop.discount unknown", "logging.level.sample live");
             awaitState(application, "hi 6 2 debug=true");
 
-            release(name, "greeting: bad\npool.size: 500\nshop.discount: 2");
-            assertThat(awaitState(application, "reason=pool.size")).startsWith("hi 6 2");
-            release(name, "greeting: bad\npool.size: 6\nshop.discount: 500");
+            assertThatThrownBy(() -> release(name, "greeting: bad\npool.size: 500\nshop.discount: 2"))
+                    .hasMessageContaining("rejected the release: pool.size");
+            RestClient.of(server.endpoint())
+                    .withToken(server.token())
+                    .call(
+                            "PUT",
+                            "/api/v1/envs/test/apps/" + name + "/files/application.yaml?strategy=immediate",
+                            "greeting: bad\npool.size: 6\nshop.discount: 500");
             assertThat(awaitState(application, "reason=shop.discount")).startsWith("hi 6 2");
         }
     }

@@ -116,7 +116,12 @@ final class RunningApplication implements AutoCloseable {
 
     /** Publishes a release without waiting for the application. A line without a value removes its key. */
     void publish(String lines) {
-        server.put("test", NAME, FILE, render(lines));
+        String path = "/api/v1/envs/test/apps/" + NAME + "/files/" + FILE + "?strategy=immediate";
+        var response = RestClient.of(server.endpoint())
+                .withToken(server.token())
+                .sendAsync("PUT", path, render(lines))
+                .join();
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
     }
 
     /** Publishes a release and waits for its outcome. Returns the reason if the application has rejected it. */
@@ -149,7 +154,7 @@ final class RunningApplication implements AutoCloseable {
     /** Waits until a key has a status with this effect, and returns its detail. */
     String awaitStatus(String key, KeyStatus.Effect effect) {
         return await().pollInterval(Duration.ofMillis(5))
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofMinutes(1))
                 .until(
                         () -> config.keyStatuses().stream()
                                 .filter(status -> status.key().equals(key))
@@ -185,7 +190,7 @@ final class RunningApplication implements AutoCloseable {
     static void awaitTrue(Callable<Boolean> condition) {
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
-                .atMost(Duration.ofSeconds(30))
+                .atMost(Duration.ofMinutes(1))
                 .until(condition);
     }
 

@@ -112,6 +112,8 @@
     <!-- Extra JVM flags for forked tests; modules append what their dependencies need. Test JVMs are short-lived, so the
          optimizing compiler would cost more CPU time than it saves. Without that compiler, the default code cache is too small. -->
     <attune.test.jvmFlags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=256m -Djdk.serialFilter=!*</attune.test.jvmFlags>
+    <!-- Set by the profile `coverage`. -->
+    <attune.test.agent/>
 
     <!-- What `mvn verify` runs. The profiles `full` and `rest` override these. -->
     <attune.full>false</attune.full>
@@ -264,7 +266,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${attune.test.jvmFlags}</argLine>
+            <argLine>@{attune.test.agent} ${attune.test.jvmFlags}</argLine>
             <!-- Without a UTF-8 locale, a JVM can use only ASCII in file names. -->
             <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
             <trimStackTrace>false</trimStackTrace>
@@ -272,6 +274,7 @@
             <excludedGroups>${attune.test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <attune.full>${attune.full}</attune.full>
+              <attune.testkit.level>newest</attune.testkit.level>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.extensions.autodetection.include>dev.attune.*</junit.jupiter.extensions.autodetection.include>
             </systemPropertyVariables>
@@ -280,12 +283,15 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>${attune.test.jvmFlags}</argLine>
+            <argLine>@{attune.test.agent} ${attune.test.jvmFlags}</argLine>
             <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <includes><include>${attune.it.includes}</include></includes>
             <excludes><exclude>${attune.it.excludes}</exclude></excludes>
-            <systemPropertyVariables><attune.full>${attune.full}</attune.full></systemPropertyVariables>
+            <systemPropertyVariables>
+              <attune.full>${attune.full}</attune.full>
+              <attune.testkit.level>newest</attune.testkit.level>
+            </systemPropertyVariables>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -402,6 +408,28 @@
         <!-- Compiles only files that are newer than their classes, even if a dependency's jar was written again. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>
+    </profile>
+    <profile>
+      <!-- All modules record into one file, so that `jacoco:report` also shows what the tests of other modules cover. -->
+      <id>coverage</id>
+      <properties>
+        <jacoco.destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</jacoco.destFile>
+        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
+        <jacoco.propertyName>attune.test.agent</jacoco.propertyName>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.13</version>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration><includes><include>dev.attune.*</include></includes></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- The class path of the compiler checks, which .ci/run loads once for all modules. -->

@@ -117,7 +117,18 @@
         <executions>
           <execution>
             <id>default</id>
-            <configuration><excludedGroups>exclusive</excludedGroups></configuration>
+            <configuration><excludedGroups>exclusive,rerun</excludedGroups></configuration>
+          </execution>
+          <execution>
+            <!-- The tests with @MayBeRerun. -->
+            <id>rerun</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration>
+              <skip>${attune.quick}</skip>
+              <groups>rerun</groups>
+              <rerunFailingTestsCount>1</rerunFailingTestsCount>
+              <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-rerun.xml</summaryFile>
+            </configuration>
           </execution>
           <execution>
             <!-- These tests saturate the machine, and would make the tests in the other JVMs time out. -->

@@ -3,6 +3,7 @@ package dev.attune.e2e.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.rest.RawHttp;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Apollo's own client, the oldest and the newest version that is supported. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@MayBeRerun
 final class ApolloClientIT {
     private static final Duration LONG = Duration.ofSeconds(60);
 

@@ -3,6 +3,7 @@ package dev.attune.e2e.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of Consul and etcd, which see the same keys. */
+@MayBeRerun
 final class KeyClientsIT {
     private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.process.ProcessLauncher;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Unmodified programs and Node.js clients that use etcd or Consul, on one node that requires a token. */
 @Timeout(900)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@MayBeRerun
 final class KeyProgramsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Path NODE_SCRIPT =

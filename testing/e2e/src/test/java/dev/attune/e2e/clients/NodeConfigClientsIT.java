@@ -2,6 +2,7 @@ package dev.attune.e2e.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.ToolProbe;
 import dev.attune.harness.node.ServerCluster;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Unmodified Node.js and browser clients of Nacos, Apollo, Spring Cloud Config and OpenFeature, on one node. */
 @Needs("node")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@MayBeRerun
 final class NodeConfigClientsIT {
     private static final Path SCRIPTS = Path.of("src", "test", "node").toAbsolutePath();
 

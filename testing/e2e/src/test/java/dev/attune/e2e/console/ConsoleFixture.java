@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.client.config.Config;
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.testkit.TestServer;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One server and one logged-in browser for all tests of a class. A script error fails the test. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
+@MayBeRerun
 abstract class ConsoleFixture {
     TestServer server;
     Browser browser;

@@ -41,7 +41,7 @@ class ConsoleIT extends ConsoleFixture {
               limits: {tick: 10s}
             """;
 
-    private static final List<Config> INSTANCES = new ArrayList<>();
+    private final List<Config> instances = new ArrayList<>();
 
     @BeforeAll
     void start() {
@@ -49,15 +49,15 @@ class ConsoleIT extends ConsoleFixture {
         server.put("prod", "billing", "db.properties", "db.host=10.0.0.5\n");
         server.put("staging", "billing", "db.properties", "db.host=10.0.0.5\n");
         server.put("prod", "orders", "application.yaml", TEXT);
-        for (int i = 1; i <= 3; i++) INSTANCES.add(server.config("orders-" + i, "prod", "orders"));
-        INSTANCES.get(0).guard(change -> change.newValue("pool.size")
+        for (int i = 1; i <= 3; i++) instances.add(server.config("orders-" + i, "prod", "orders"));
+        instances.get(0).guard(change -> change.newValue("pool.size")
                 .filter(size -> Integer.parseInt(size) > 30)
                 .map(size -> "pool.size: " + size + " (expected: <= 30)"));
     }
 
     @AfterAll
     void stop() {
-        INSTANCES.forEach(Config::close);
+        instances.forEach(Config::close);
     }
 
     @BeforeEach
@@ -87,7 +87,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.sees("Released.");
         assertThat(browser.clicks()).isLessThanOrEqualTo(4);
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> INSTANCES.stream().allMatch(each -> size(each).equals("16")));
+                .until(() -> instances.stream().allMatch(each -> size(each).equals("16")));
     }
 
     @Test
@@ -123,7 +123,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.sees("Completed");
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> INSTANCES.stream().allMatch(each -> size(each).equals("12")));
+                .until(() -> instances.stream().allMatch(each -> size(each).equals("12")));
     }
 
     @Test
@@ -135,7 +135,7 @@ class ConsoleIT extends ConsoleFixture {
 
         browser.sees("Rolled back");
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);
-        assertThat(INSTANCES).allMatch(each -> size(each).equals("12"));
+        assertThat(instances).allMatch(each -> size(each).equals("12"));
     }
 
     @Test
@@ -203,7 +203,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.confirm("Advance");
 
         browser.sees("Applied 3");
-        assertThat(INSTANCES).allMatch(each -> size(each).equals("23"));
+        assertThat(instances).allMatch(each -> size(each).equals("23"));
     }
 
     @Test
@@ -337,10 +337,10 @@ class ConsoleIT extends ConsoleFixture {
         browser.sees("Released.");
         assertThat(browser.clicks()).isLessThanOrEqualTo(7);
         awaitOnAllInstances("http.timeout", "9s");
-        assertThat(INSTANCES)
+        assertThat(instances)
                 .allMatch(each ->
                         each.getString("new.key", "").equals("1") && size(each).equals("12"));
-        assertThat(INSTANCES)
+        assertThat(instances)
                 .allMatch(each -> each.getString("hosts[0]", "").equals("a")
                         && each.getString("hosts[1]", "").isEmpty());
     }
@@ -428,7 +428,7 @@ class ConsoleIT extends ConsoleFixture {
 
         browser.sees("Released.");
         awaitOnAllInstances("pool.size", "18");
-        assertThat(INSTANCES)
+        assertThat(instances)
                 .allMatch(each -> each.getString("http.timeout", "").equals("5s"));
     }
 
@@ -437,8 +437,8 @@ class ConsoleIT extends ConsoleFixture {
         browser.write(text);
     }
 
-    private static void awaitOnAllInstances(String key, String expected) {
-        for (Config instance : INSTANCES) awaitValue(instance, key, expected);
+    private void awaitOnAllInstances(String key, String expected) {
+        for (Config instance : instances) awaitValue(instance, key, expected);
     }
 
     private static String size(Config instance) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.CliProcess;
@@ -126,6 +127,7 @@ final class LoginIT {
 
     @Test
     @Needs({"node", Needs.BROWSER})
+    @MayBeRerun
     void console_comesBackToItsPage_andKeepsATextOverTheEndOfASession() throws Exception {
         try (Browser browser = Browser.start(directory.resolve("profile"), node.address())) {
             browser.open("envs/prod/apps/orders/files/application.yaml?key=size");

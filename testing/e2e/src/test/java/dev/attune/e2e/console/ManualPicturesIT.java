@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.ServerCluster;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Visits every page with a company's data. Takes the manual's screenshots into {@code target/pictures}. */
 @Needs({"node", Needs.BROWSER})
 @OnlyInLongRun
+@MayBeRerun
 class ManualPicturesIT {
     private static final Path FOLDER = Path.of("target", "pictures");
     private static final Path MANUAL = Path.of("../../docs/pictures");

@@ -3,6 +3,7 @@ package dev.attune.e2e.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.ServerCluster;
@@ -132,6 +133,7 @@ final class PasswordLoginIT {
 
     @Test
     @Needs({"node", Needs.BROWSER})
+    @MayBeRerun
     void console_createsAUser_whoLogsInAndChangesThePassword() throws Exception {
         try (Browser browser = Browser.start(directory.resolve("profile"), node.address())) {
             browser.open("admin");

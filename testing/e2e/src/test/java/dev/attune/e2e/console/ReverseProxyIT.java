@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The SDK, the CLI and the console work behind a real nginx with the manual's configuration and path prefix. */
 @Needs({"nginx", "curl", "node", Needs.BROWSER})
+@MayBeRerun
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReverseProxyIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -35,15 +35,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("full")
 final class ReleasedSessionTest {
     /**
-     * What the SDK of commit 0c429f6 sends to ping (0), put {@code k} (1), read it (2), watch it (3), publish
-     * {@code prod/orders/a.properties} (4) and subscribe to it (5).
+     * What the SDK of commit 0c429f6 sends to ping (0), put {@code k} (1), read it (2), watch it (3) and publish
+     * {@code prod/orders/a.properties} (4).
      */
     private static final String SENT = "020a00"
             + "150201000000000000004d010102016b017600000000"
             + "11010201016b000000000000000000000100"
             + "0e0703016b00010001010100808040"
-            + "2c0c040470726f64066f72646572730764656661756c740c612e70726f7065727469657303613d310377687900"
-            + "2111050269310470726f64066f72646572730764656661756c740000000000808040";
+            + "2c0c040470726f64066f72646572730764656661756c740c612e70726f7065727469657303613d310377687900";
+
+    /** Its subscription to that file (5). It follows the release, because this test does not vote. */
+    private static final String SUBSCRIBE = "2111050269310470726f64066f72646572730764656661756c740000000000808040";
 
     /** Puts messages together and reads their frames. */
     private record Frames(BlockingQueue<ServerFrame> read, ByteArrayOutputStream parts) implements WebSocket.Listener {
@@ -82,6 +84,9 @@ final class ReleasedSessionTest {
             ServerFrame answer = answers.poll(30, TimeUnit.SECONDS);
             assertThat(answer).as("still missing: %s", missing).isNotNull();
             missing.remove(name(answer));
+            if (name(answer).equals("Released 4"))
+                socket.sendBinary(ByteBuffer.wrap(HexFormat.of().parseHex(SUBSCRIBE)), true)
+                        .join();
         }
         socket.abort();
     }

@@ -133,7 +133,7 @@ final class Scene {
         return run();
     }
 
-    /** Counts a process that starts with the release. */
+    /** Counts the first start with the release, or the kill of one. */
     Scene start(int number) {
         InstanceProgress before = progress(number);
         instances.put(

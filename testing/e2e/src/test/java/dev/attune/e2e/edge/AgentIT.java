@@ -216,6 +216,23 @@ final class AgentIT {
     }
 
     @Test
+    void execBelowLevel3_settlesBriefly() throws Exception {
+        put("brief", "app.properties", "n=1");
+        JsonNode level = rest.json("PUT", "/api/v1/cluster/level", "{\"level\": 2}");
+        try {
+            processes.add(attune.start("exec", "prod/brief", "--", "sleep", "600"));
+            awaitInstances("brief", 1);
+            rollOut("brief", "app.properties", "n=2");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(rest.json("GET", "/api/v1/envs/prod/apps/brief/instances", "")
+                                    .toString())
+                            .contains("stayed up for 3 s"));
+        } finally {
+            rest.call("PUT", "/api/v1/cluster/level", "{\"level\": " + level.path("newest") + "}");
+        }
+    }
+
+    @Test
     void execThatDoesNotRestart_isListedUntilTheValueReturns() throws Exception {
         put("once", "app.properties", "port=1");
         processes.add(

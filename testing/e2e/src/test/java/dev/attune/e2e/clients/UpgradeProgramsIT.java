@@ -98,7 +98,9 @@ final class UpgradeProgramsIT {
             node.useRelease(lib);
             node.start();
             node.awaitExit(TIMEOUT);
-            assertThat(Files.readString(node.log())).contains("data format 4, which needs a later version of Attune");
+            assertThat(Files.readString(node.log()))
+                    .containsPattern(
+                            "data format 4, (which needs a later version|and this version reads formats up to)");
         }
     }
 

@@ -122,7 +122,7 @@
     <attune.quick>true</attune.quick>
     <attune.test.groups/>
     <attune.test.excludedGroups>full</attune.test.excludedGroups>
-    <attune.it.includes>**/SmokeIT.java</attune.it.includes>
+    <attune.it.includes>**/SmokeIT.java,**/WriteOutcomesIT.java</attune.it.includes>
     <attune.it.excludes>**/*$*</attune.it.excludes>
   </properties>
 
@@ -404,7 +404,7 @@
         <attune.test.groups>full</attune.test.groups>
         <attune.test.excludedGroups/>
         <attune.it.includes>**/*IT.java</attune.it.includes>
-        <attune.it.excludes>**/SmokeIT.java</attune.it.excludes>
+        <attune.it.excludes>**/SmokeIT.java,**/WriteOutcomesIT.java</attune.it.excludes>
         <!-- Compiles only files that are newer than their classes, even if a dependency's jar was written again. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
       </properties>

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +47,11 @@ class CampaignIT {
             assertThat(number(row.group(3))).as("faults: " + row.group()).isPositive();
             assertThat(number(row.group(4))).as("violations: " + row.group()).isZero();
         }
+    }
+
+    static ProcessResult runWrites(String options, String... more) throws IOException, InterruptedException {
+        return run(Stream.concat(Stream.of(("--workload writes --seed 1 " + options).split(" ")), Stream.of(more))
+                .toList());
     }
 
     private static long number(String text) {

@@ -28,7 +28,7 @@ public final class FaultLibrary {
     /** Returns the controls of one process, which are stored in {@code file}. No fault is active. */
     public Controls at(Path file) throws IOException {
         Files.write(file, new byte[2 * Long.BYTES]);
-        return new Controls(file, Map.of("LD_PRELOAD", library.toString(), "ATTUNE_FAULTS", file.toString()));
+        return new Controls(file, Map.of("LD_PRELOAD", library.toString(), "CHAOS_FAULTS", file.toString()));
     }
 
     /**

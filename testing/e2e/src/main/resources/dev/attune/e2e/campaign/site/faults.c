@@ -1,5 +1,5 @@
 /*
- * Injects faults into one process. The file ATTUNE_FAULTS has two numbers: the nanoseconds by which its wall clock is moved, and
+ * Injects faults into one process. The file CHAOS_FAULTS has two numbers: the nanoseconds by which its wall clock is moved, and
  * whether its fsyncs block.
  */
 #define _GNU_SOURCE
@@ -19,7 +19,7 @@ static int (*read_clock)(clockid_t, struct timespec *);
 
 __attribute__((constructor)) static void find(void) {
     read_clock = dlsym(RTLD_NEXT, "clock_gettime");
-    const char *file = getenv("ATTUNE_FAULTS");
+    const char *file = getenv("CHAOS_FAULTS");
     int opened = file ? open(file, O_RDONLY | O_CLOEXEC) : -1;
     if (opened < 0) return;
     void *mapped = mmap(0, sizeof *faults, PROT_READ, MAP_SHARED, opened, 0);

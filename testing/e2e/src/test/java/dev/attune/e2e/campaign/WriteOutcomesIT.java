@@ -1,0 +1,24 @@
+package dev.attune.e2e.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.harness.process.ProcessResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The workload of users' writes on one healthy node. It is part of the quick run, and needs no root. */
+final class WriteOutcomesIT {
+    private static final Pattern ROW = Pattern.compile("\\| raft, 1 healthy node( \\| [1-9]\\d*){3} \\|");
+
+    @Test
+    @DisplayName("R13: concurrent writes of good and bad values each get their true outcome")
+    void concurrentWrites_haveTrueOutcomes() throws Exception {
+        ProcessResult ended = CampaignIT.runWrites(
+                "--loopback --engine raft --cluster healthy_single --faults KILL --environments 8 --operations 300 --keep target/campaign-healthy");
+        assertThat(ended.code()).as(ended.text()).isZero();
+        assertThat(ended.text())
+                .as("some are released, refused and rolled back")
+                .containsPattern(ROW);
+    }
+}

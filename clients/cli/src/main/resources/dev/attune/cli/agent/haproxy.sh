@@ -13,7 +13,7 @@ import_variables() {
 
 # Any user can start a process with this name, and must not choose what the agent runs.
 is_trusted() {
-  case $(ps -o ruser:32= -p "$1") in root | haproxy | "$(id -un)") ;; *) false ;; esac
+  case $(ps -o ruser:32= -p "$1") in root | "$(id -un)") ;; *) false ;; esac
 }
 
 # Checks with the files and variables of the running process, or else with those that Debian would start it with.

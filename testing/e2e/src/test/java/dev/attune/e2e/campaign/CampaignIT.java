@@ -2,10 +2,12 @@ package dev.attune.e2e.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.e2e.cluster.EarlierVersions;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -47,6 +49,21 @@ class CampaignIT {
             assertThat(number(row.group(3))).as("faults: " + row.group()).isPositive();
             assertThat(number(row.group(4))).as("violations: " + row.group()).isZero();
         }
+    }
+
+    @Test
+    @Needs("cc")
+    @DisplayName("R13: writes keep their true outcomes while nodes fail, also with the last released SDK")
+    void writesUnderFaults_haveTrueOutcomes() throws Exception {
+        List<Path> released = EarlierVersions.listLibraries();
+        ProcessResult ended = runWrites(
+                "--cluster three --round 15 --environments 6 --faults KILL_LEADER,PAUSE,CUT,STALLED_DISK --keep target/campaign-faults",
+                "--earlier",
+                released.get(released.size() - 1).resolve("..").toString());
+        assertThat(ended.code()).as(ended.text()).isZero();
+        assertThat(ended.text())
+                .contains("| paxos, 3 nodes |", "| raft, 3 nodes |")
+                .doesNotContain("Faults: none");
     }
 
     static ProcessResult runWrites(String options, String... more) throws IOException, InterruptedException {

@@ -63,7 +63,11 @@ public final class ReleaseEvidence {
             return Optional.of(answer);
         }
         questions.put(answer.rollout(), new Question(asked.directive, asked.effect, answer));
-        return isReported(asked.effect.after()) ? settle(answer.rollout()) : Optional.empty();
+        // A failure that the response contradicts may have been repaired since the last status.
+        boolean current = isReported(asked.effect.after())
+                && (answer.kind() != Answer.Kind.APPLIED
+                        || judge(asked.directive, asked.effect, answer).kind() != Answer.Kind.FAILED);
+        return current ? settle(answer.rollout()) : Optional.empty();
     }
 
     /** Returns the responses that have waited for the status which has just arrived. */

@@ -56,6 +56,15 @@ final class ReleaseEvidenceTest {
     }
 
     @Test
+    void failureThatWasRepairedSinceTheLastStatus_doesNotCount() {
+        ask(1);
+        report(2, fail("size"), List.of());
+        assertThat(evidence.answered(APPLIED)).isEmpty();
+        report(2, List.of(), List.of());
+        assertThat(evidence.reported()).containsExactly(APPLIED);
+    }
+
+    @Test
     void rejectedRelease_isARejection() {
         ask(1);
         status.put(FILE, new FileState(FILE, 2, false, "too large", KeyReport.EMPTY));

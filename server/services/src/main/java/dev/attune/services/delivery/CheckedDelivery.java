@@ -33,6 +33,7 @@ import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.rollouts.RepeatedWrites;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.LocalVoters;
@@ -99,8 +100,11 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (order.strategy() == WriteStrategy.IMMEDIATE || !plan.allowsVote())
             return new PreparedWrite(plan, toWrites(view, order), DeliveryStatus.NONE);
         InstanceScope scope = findScope(plan.files());
-        if (!mayHaveVoters(view, scope))
-            return new PreparedWrite(plan, toWrites(view, order), DeliveryStatus.NO_VOTERS);
+        if (!mayHaveVoters(view, scope)) {
+            PlannedWrites unchecked = toWrites(view, order);
+            RepeatedWrites.requireNew(view, order, unchecked);
+            return new PreparedWrite(plan, unchecked, DeliveryStatus.NO_VOTERS);
+        }
 
         view.beforeWaiting();
         boolean upgraded = supports(ClusterFeature.WRITE_LOCKS);

@@ -23,6 +23,7 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.rollouts.RepeatedWrites;
 import dev.attune.services.rollouts.RolloutLog;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.services.votes.Poll;
@@ -79,6 +80,7 @@ final class CheckedWrite {
     }
 
     private DeliveryStatus publishUnchecked(PlannedWrites planned, FleetTally votes) {
+        RepeatedWrites.requireNew(view, order, planned);
         long revision = view.commit(planned.conditions(), planned.operations());
         poll.published(revision, 0);
         FleetTally reports = poll.awaitVerdict().tally();

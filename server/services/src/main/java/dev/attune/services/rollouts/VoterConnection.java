@@ -1,8 +1,10 @@
 package dev.attune.services.rollouts;
 
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.rollout.write.ReleaseEvidence;
+import dev.attune.rollout.write.SharedFailures;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionMessage;
@@ -20,6 +22,8 @@ public final class VoterConnection {
     private final InstanceRegistry.Entry entry;
     private final PriorRejections prior;
     private final ReleaseEvidence evidence = new ReleaseEvidence(this::findStatus);
+    private final SharedFailures shared = new SharedFailures();
+    private SubscriptionService.@Nullable Subscription subscription;
     private volatile Voters.@Nullable Seat seat;
 
     public VoterConnection(InstanceRegistry.Entry entry) {
@@ -38,6 +42,7 @@ public final class VoterConnection {
             if (taken && message instanceof SharedUpdate sent) entry.offered(sent.update());
             return taken;
         });
+        subscription = started;
         seat = register.apply(started);
         return started;
     }
@@ -57,8 +62,7 @@ public final class VoterConnection {
     public synchronized boolean offer(Answer answer) {
         Optional<Answer> judged = evidence.answered(answer);
         if (judged.isPresent()) return forward(judged.get());
-        CompletableFuture.delayedExecutor(ReleaseEvidence.STATUS_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> settle(answer.rollout()));
+        runAfter(ReleaseEvidence.STATUS_MILLIS, () -> settle(answer.rollout()));
         return true;
     }
 
@@ -68,12 +72,34 @@ public final class VoterConnection {
 
     private synchronized void beforeSending(SubscriptionMessage message) {
         prior.beforeSending(message);
-        if (message instanceof SubscriptionMessage.Directed directed)
+        if (message instanceof SubscriptionMessage.Directed directed) {
             evidence.asked(directed.directive(), directed.effect());
+            shared.asked(directed.directive(), directed.effect() != null);
+        }
     }
 
     private boolean forward(Answer answer) {
-        return findSeat().map(taken -> taken.offer(prior.excuse(answer))).orElse(true);
+        Optional<Directive> repeat = shared.findRepeat(answer).filter(directive -> hasKeyStatuses());
+        if (repeat.isEmpty())
+            return findSeat().map(taken -> taken.offer(prior.excuse(answer))).orElse(true);
+        runAfter(SharedFailures.PAUSE_MILLIS, () -> askAgain(repeat.get()));
+        return true;
+    }
+
+    private synchronized void askAgain(Directive directive) {
+        if (subscription != null && shared.isOpen(directive)) subscription.direct(directive);
+    }
+
+    /** Without them, a second response could be about any later update. */
+    private boolean hasKeyStatuses() {
+        return entry.status().stream()
+                .flatMap(status -> status.states().values().stream())
+                .anyMatch(state -> state.keys() != null);
+    }
+
+    private static void runAfter(long millis, Runnable task) {
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(task);
     }
 
     private Optional<ClientFrame.FileState> findStatus(String file) {

@@ -73,6 +73,12 @@ final class WriteOutcomeTest extends VotingFixture {
 
         await().forever().until(() -> successor.getString("size", "").equals("1"));
         assertThat(exits(9, "rollout watch " + environment + " 1")).contains("no instance of orders");
+
+        successor.close();
+        await().forever()
+                .until(() -> !ok("instances " + environment + "/orders").contains("i1"));
+        assertThat(exits(1, "set " + file + " size 9")).contains("just rolled back");
+        assertThat(ok("set " + file + " size 2")).contains("not checked");
     }
 
     @Test

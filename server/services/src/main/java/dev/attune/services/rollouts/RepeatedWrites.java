@@ -1,0 +1,62 @@
+package dev.attune.services.rollouts;
+
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.FilePlan;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.pipeline.InstanceDelivery;
+import dev.attune.services.pipeline.PlannedWrites;
+import java.util.stream.LongStream;
+
+/** Keeps a pipeline's retry from publishing a value that has just crashed all instances, while none of them can vote. */
+public final class RepeatedWrites {
+    // Longer than the longest pause of Kubernetes between two starts.
+    private static final long RECENT_MILLIS = 600_000;
+    private static final int ROLLOUTS_MAX = 32;
+
+    private RepeatedWrites() {}
+
+    /** Fails with {@code FAILED_PRECONDITION} if a write that nobody has checked repeats one that was just rolled back. Blocks. */
+    public static void requireNew(StoreView view, InstanceDelivery.Order order, PlannedWrites writes) {
+        if (order.isUrgent()) return;
+        for (PlannedWrites.Move move : writes.moves()) {
+            if (!(move.plan() instanceof FilePlan.Publish next)) continue;
+            long last = next.release().number() - 1;
+            if (last == move.before()) continue;
+            boolean same = view.get(FileKeys.release(move.file(), last))
+                    .filter(stored -> StoredRelease.decode(stored)
+                            .release()
+                            .sha256()
+                            .equals(next.release().sha256()))
+                    .isPresent();
+            if (same
+                    && wasRolledBack(
+                            view,
+                            new FileMove(move.file(), move.before(), last),
+                            next.release().timeMillis() - RECENT_MILLIS))
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "Nothing was published: the same content of " + move.file()
+                                + " was just rolled back, and no instance can check it now. To publish without a vote, use --strategy immediate.");
+        }
+    }
+
+    private static boolean wasRolledBack(StoreView view, FileMove move, long sinceMillis) {
+        String environment = move.file().environment();
+        long next = RolloutCounter.read(view, environment).next();
+        return LongStream.range(Math.max(1, next - ROLLOUTS_MAX), next)
+                .boxed()
+                .flatMap(number -> view.get(RolloutKeys.record(environment, number)).stream())
+                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
+                .anyMatch(each -> each.plan().isDirect()
+                        && each.phase() == Phase.ROLLED_BACK
+                        && each.times().phaseMillis() >= sinceMillis
+                        && each.plan().files().contains(move));
+    }
+}

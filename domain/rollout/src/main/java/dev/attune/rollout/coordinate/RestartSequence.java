@@ -118,7 +118,11 @@ final class RestartSequence {
                     && !(record.phase().isUndo() && progress.step() < record.step());
             if ((isStarting(progress) && progress.starts() > STARTS_MAX)
                     || (restarting && input.absentMillis().getOrDefault(instance, 0L) == Presence.FLAPPING)) {
-                changes.add(change(instance, target, InstanceState.FAILED, "it keeps restarting"));
+                changes.add(change(
+                        instance,
+                        target,
+                        InstanceState.FAILED,
+                        "it keeps restarting; look for an out-of-memory kill or a failed probe"));
             } else if (restarting && input.restartMillis().getOrDefault(instance, 0L) >= plan.timeoutMillis()) {
                 boolean stalled = isStalled(progress);
                 String why = stalled

@@ -100,7 +100,11 @@ public final class ServiceMatrix {
             return switch (refused.code()) {
                 case UNAUTHENTICATED -> "unauthenticated";
                 case PERMISSION_DENIED -> "denied";
-                case NOT_FOUND -> absent().equals(refused.getMessage()) ? "absent" : "allowed";
+                case NOT_FOUND ->
+                    Set.of(absent(), absent() + " The token belongs to " + caller.name() + ".")
+                                    .contains(refused.getMessage())
+                            ? "absent"
+                            : "allowed";
                 // Whatever else speaks against it, the caller may try.
                 default -> "allowed";
             };

@@ -31,6 +31,8 @@ public final class ReleaseEvidence {
 
     private final Function<String, Optional<FileState>> status;
     private final Map<Long, Question> questions = new LinkedHashMap<>();
+    // An instance that has reconnected can respond twice: also to the directive of its earlier connection.
+    private final Map<Long, Answer> results = new LinkedHashMap<>();
 
     /** @param answer null until the instance has responded */
     private record Question(Directive directive, ReleaseEffect effect, @Nullable Answer answer) {}
@@ -47,14 +49,20 @@ public final class ReleaseEvidence {
      */
     public void asked(Directive directive, @Nullable ReleaseEffect effect) {
         questions.remove(directive.rollout());
-        if (effect == null) return;
-        if (questions.size() == QUESTIONS_MAX)
-            questions.remove(questions.keySet().iterator().next());
-        questions.put(directive.rollout(), new Question(directive, effect, null));
+        results.remove(directive.rollout());
+        if (effect != null) putBounded(questions, directive.rollout(), new Question(directive, effect, null));
+    }
+
+    private static <T> void putBounded(Map<Long, T> byRollout, long rollout, T value) {
+        if (byRollout.size() == QUESTIONS_MAX)
+            byRollout.remove(byRollout.keySet().iterator().next());
+        byRollout.put(rollout, value);
     }
 
     /** Returns the response that counts. If that needs a newer status, returns nothing: call {@link #settle} after {@link #STATUS_MILLIS}. */
     public Optional<Answer> answered(Answer answer) {
+        Answer known = results.get(answer.rollout());
+        if (known != null && known.step() == answer.step()) return Optional.of(known);
         Question asked = questions.get(answer.rollout());
         if (asked == null || asked.directive.step() != answer.step()) return Optional.of(answer);
         if (answer.kind() == Answer.Kind.RESTART_NEEDED
@@ -82,7 +90,9 @@ public final class ReleaseEvidence {
         Question asked = questions.get(rollout);
         if (asked == null || asked.answer == null) return Optional.empty();
         questions.remove(rollout);
-        return Optional.of(judge(asked.directive, asked.effect, asked.answer));
+        Answer result = judge(asked.directive, asked.effect, asked.answer);
+        putBounded(results, rollout, result);
+        return Optional.of(result);
     }
 
     /** A status names only the file's own release, so it does not show whether it includes a deletion or the release of an import. */

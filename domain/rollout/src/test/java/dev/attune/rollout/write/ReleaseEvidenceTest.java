@@ -53,6 +53,7 @@ final class ReleaseEvidenceTest {
         ask(1);
         report(2, List.of(), fail("other"));
         assertThat(evidence.answered(FAILED)).contains(APPLIED);
+        assertThat(evidence.answered(FAILED)).as("a second response").contains(APPLIED);
     }
 
     @Test

@@ -382,10 +382,14 @@ final class ConfigFeed extends Stream {
         }
         ConfigSnapshot wouldCome = trial;
         rollouts.queued(frame.directive(), trial);
+        // A proposal can contain a rejected value. If its repair overtook the vote, that value would seem to be new.
+        boolean holdsUpdates = trial != null && (undecided.get() > 0 || rejected != null);
+        if (holdsUpdates) undecided.incrementAndGet();
         decisions.execute(() -> {
             try {
                 if (!closed) rollouts.directed(frame.directive(), wouldCome);
             } finally {
+                if (holdsUpdates) undecided.decrementAndGet();
                 if (bytes > 0) session.credit(this, bytes);
             }
         });

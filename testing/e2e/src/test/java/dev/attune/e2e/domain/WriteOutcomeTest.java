@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.client.config.ConfigChange;
 import dev.attune.facades.apollo.Apollo;
 import dev.attune.facades.nacos.Nacos;
 import dev.attune.harness.rest.RestClient;
@@ -14,6 +15,8 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.facade.ForeignProtocol;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.DisplayName;
@@ -101,6 +104,45 @@ final class WriteOutcomeTest extends VotingFixture {
 
         assertThat(putAsync("app.properties", "size=bad").join().headers().firstValue("Attune-Votes"))
                 .contains("0");
+    }
+
+    @Test
+    void repairThatOvertakesAQueuedVote_doesNotMakeItRejectTheRepairedValue() {
+        CountDownLatch repairAccepted = new CountDownLatch(1);
+        CountDownLatch busy = new CountDownLatch(1);
+        CompletableFuture<Boolean> repairMayCommit = new CompletableFuture<>();
+        Config broken = connect("i1", new Pool() {
+            @Override
+            public Optional<String> prepare(ConfigChange change) {
+                if (change.newValue("size").orElse("").equals("2")) repairAccepted.countDown();
+                if (change.changedKeys().contains("slow")) {
+                    busy.countDown();
+                    awaitUnblocked();
+                }
+                return super.prepare(change);
+            }
+        });
+        Config other = connect("i2", new Pool() {
+            @Override
+            public Optional<String> prepare(ConfigChange change) {
+                if (change.newValue("size").orElse("").equals("2")) repairMayCommit.join();
+                return Optional.empty();
+            }
+        });
+        putAsync("app.properties?strategy=immediate", "size=bad").join();
+        var repair = putAsync("app.properties", "size=2");
+        await().forever().until(() -> repairAccepted.getCount() == 0);
+        var slow = putAsync("slow.properties", "slow=1");
+        await().forever().until(() -> busy.getCount() == 0);
+        var queued = putAsync("note.properties", "note=1");
+        await().forever().until(() -> countWaiting() == 3);
+        repairMayCommit.complete(true);
+        await().forever().until(() -> other.getString("size", "").equals("2"));
+
+        assertThat(broken.getString("size", "")).as("before the queued votes").isEqualTo("1");
+        unblocked.countDown();
+        for (var each : List.of(repair, slow, queued))
+            assertThat(each.join().statusCode()).as(each.join().body()).isIn(201, 202);
     }
 
     @Test

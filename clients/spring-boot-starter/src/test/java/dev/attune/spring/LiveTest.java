@@ -51,8 +51,7 @@ class LiveTest {
     @Validated
     @ConfigurationProperties("shop")
     static class Shop {
-        @Max(100)
-        private int discount;
+        @Max(100) private int discount;
 
         private int twin;
         private List<String> currencies = List.of();

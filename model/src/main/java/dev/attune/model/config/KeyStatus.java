@@ -12,6 +12,9 @@ import java.util.Objects;
  *     secret values. Truncated to {@link #DETAIL_LENGTH_MAX} characters
  */
 public record KeyStatus(String key, Effect effect, String detail) {
+    /** Starts the detail of a key whose value came in a rejected update. Released clients send this text. */
+    public static final String HELD_BACK = "rejected, so the earlier value stays in use: ";
+
     /** The maximum length of a key, in characters. */
     public static final int KEY_LENGTH_MAX = 256;
 

@@ -115,7 +115,7 @@ record HeldBack(String reason, Map<String, HeldFile> files) {
 
     /** Returns the statuses of the rejected keys by file. */
     Map<String, List<KeyStatus>> listStatuses() {
-        String detail = "rejected, so the earlier value stays in use: " + reason;
+        String detail = KeyStatus.HELD_BACK + reason;
         Map<String, List<KeyStatus>> statuses = new TreeMap<>();
         files.forEach((name, held) -> statuses.put(
                 name,

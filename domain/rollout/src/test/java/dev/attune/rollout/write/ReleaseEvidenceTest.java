@@ -12,6 +12,7 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame.FileState;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -87,6 +88,14 @@ final class ReleaseEvidenceTest {
         assertThat(evidence.answered(FAILED)).isEmpty();
         report(2, fail(key), List.of());
         assertThat(evidence.reported()).extracting(Answer::kind).containsExactly(expected);
+    }
+
+    @Test
+    void heldBackKeyOfAFileWithImports_doesNotOverturnAVote() {
+        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, 2), createUpdate(2, 2), true));
+        assertThat(evidence.answered(FAILED)).isEmpty();
+        report(2, List.of(), List.of(new KeyStatus("size", KeyStatus.Effect.FAILED, KeyStatus.HELD_BACK + "invalid")));
+        assertThat(evidence.reported().get(0).findAbstention().orElseThrow()).startsWith(FleetRules.REJECTS_UPDATE);
     }
 
     @ParameterizedTest

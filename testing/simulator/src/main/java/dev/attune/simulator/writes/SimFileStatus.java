@@ -50,7 +50,7 @@ final class SimFileStatus {
             for (Release layer : active.listLayers(each))
                 layer.values().forEach((key, value) -> {
                     if (!value.equals(active.values().get(key)))
-                        earlier.add(new KeyStatus(key, KeyStatus.Effect.FAILED, "rejected"));
+                        earlier.add(new KeyStatus(key, KeyStatus.Effect.FAILED, KeyStatus.HELD_BACK + "invalid"));
                 });
             report.add(new ClientFrame.FileState(
                     state.file(),

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import dev.attune.consensus.MemberId;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
  * The library's node, with a status that event loops may read. The library's own getters wait for a lock that it holds
@@ -26,6 +27,26 @@ final class ObservableNode extends NodeImpl {
         } finally {
             readLock.unlock();
         }
+    }
+
+    /** Runs a call that takes the library's read lock: on this thread if that needs no waiting, and otherwise on the executor. */
+    void runReading(Runnable call, Executor otherwise) {
+        if (!readLock.tryLock()) {
+            otherwise.execute(call);
+            return;
+        }
+        try {
+            call.run();
+        } finally {
+            readLock.unlock();
+        }
+    }
+
+    /** Returns whether the library is changing its state, possibly on disk. Never blocks. */
+    boolean isChanging() {
+        if (!readLock.tryLock()) return true;
+        readLock.unlock();
+        return false;
     }
 
     /** Returns the current state. May wait for the disk. */

@@ -107,7 +107,7 @@ public final class RaftLog implements ReplicatedLog {
                 options.group(), options.self(), meta::getTerm, files::lowOnSpace, this::isBacklogFull, servers);
         this.barriers = new ReadBarriers(node, options.electionTimeout().multipliedBy(2));
         this.acknowledgements = new Acknowledgements(
-                this::committed,
+                () -> Math.max(adapter.applied(), node.observe().committedIndex()),
                 meta::getTerm,
                 (to, heartbeat) -> transport.send(to, SERVICE, RaftMessages.encode(heartbeat)));
         this.notices = new CommitNotices(() -> proposals.get() == 0, acknowledgements::announceCommit, timer);

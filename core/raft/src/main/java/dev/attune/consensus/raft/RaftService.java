@@ -52,7 +52,7 @@ final class RaftService implements PeerTransport.Handler {
     private final BooleanSupplier backlogFull;
     private final Executor pool;
     private final Map<MemberId, AppendQueue> appenders = new ConcurrentHashMap<>();
-    private volatile @Nullable NodeImpl node;
+    private volatile @Nullable ObservableNode node;
 
     /**
      * @param lowOnSpace whether to refuse entries and snapshots for lack of disk space
@@ -73,7 +73,7 @@ final class RaftService implements PeerTransport.Handler {
     }
 
     /** Calls are refused before the node runs and after it was closed (null). */
-    void attach(@Nullable NodeImpl running) {
+    void attach(@Nullable ObservableNode running) {
         node = running;
     }
 
@@ -86,7 +86,7 @@ final class RaftService implements PeerTransport.Handler {
         } catch (MalformedException e) {
             return CompletableFuture.failedFuture(new AttuneException(ErrorCode.INVALID_ARGUMENT, "raft message", e));
         }
-        NodeImpl running = node;
+        ObservableNode running = node;
         if (running == null)
             return CompletableFuture.failedFuture(new AttuneException(ErrorCode.UNAVAILABLE, "raft is not running"));
         boolean entries = request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0;
@@ -100,7 +100,7 @@ final class RaftService implements PeerTransport.Handler {
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
 
         try {
-            executorFor(from, request).execute(() -> serve(running, request, answer));
+            executorFor(running, from, request).execute(() -> serve(running, request, answer));
         } catch (RejectedExecutionException e) {
             answer.completeExceptionally(new AttuneException(ErrorCode.UNAVAILABLE, "raft is closed"));
         }
@@ -109,15 +109,16 @@ final class RaftService implements PeerTransport.Handler {
 
     /**
      * Chooses the thread for a request. Within a term, the library only queues entries and responds to heartbeats from
-     * memory, which costs less than a thread switch. Other requests may wait for the disk.
+     * memory, which costs less than a thread switch. Other requests may wait for the disk, and so may any request while
+     * a vote is stored. On the transport's thread, that would silence every service of this member.
      */
-    private Executor executorFor(MemberId from, Message request) {
-        if (request instanceof ReadIndexRequest) return Runnable::run;
+    private Executor executorFor(ObservableNode running, MemberId from, Message request) {
+        if (request instanceof ReadIndexRequest) return call -> running.runReading(call, pool);
         if (!(request instanceof AppendEntriesRequest append)) return pool;
-        boolean withinTerm = append.getTerm() == term.getAsLong();
-        if (append.getEntriesCount() == 0) return withinTerm ? Runnable::run : pool;
+        boolean quick = append.getTerm() == term.getAsLong() && !running.isChanging();
+        if (append.getEntriesCount() == 0) return quick ? Runnable::run : pool;
         AppendQueue earlier = appenders.computeIfAbsent(from, member -> new AppendQueue(pool));
-        return withinTerm && earlier.isIdle() ? Runnable::run : earlier;
+        return quick && earlier.isIdle() ? Runnable::run : earlier;
     }
 
     private void check(MemberId from, Message request) {

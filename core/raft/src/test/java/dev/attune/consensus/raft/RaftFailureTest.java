@@ -1,9 +1,11 @@
 package dev.attune.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.google.protobuf.Message;
@@ -37,7 +39,7 @@ final class RaftFailureTest extends FailureContract {
     }
 
     @Test
-    void status_whileAVoteIsFsynced_doesNotWait() throws Exception {
+    void statusAndTransport_whileAVoteIsFsynced_doNotWait() throws Exception {
         Alone member = Objects.requireNonNull(started);
         Eventually.await("it leads", member.machine::leading);
         CompletableFuture<Void> syncing = new CompletableFuture<>();
@@ -54,6 +56,17 @@ final class RaftFailureTest extends FailureContract {
                             .get(30, TimeUnit.SECONDS)
                             .leader())
                     .isEmpty();
+            Message read = ReadIndexRequest.newBuilder()
+                    .setGroupId("failures")
+                    .setServerId("b:1")
+                    .build();
+            for (Message waiting : List.of(read, append(member.log.status().term()))) {
+                var pending = member.sendAsPeer(RaftMessages.encode(waiting));
+                assertThatThrownBy(() -> member.sendAsPeer(new byte[] {99}).join())
+                        .as("the next call on the connection")
+                        .hasMessageContaining("raft message");
+                assertThat(pending).isNotDone();
+            }
         } finally {
             synced.complete(null);
         }

@@ -32,8 +32,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -64,7 +65,15 @@ public final class AttuneClient implements AutoCloseable {
 
         kv = new KvClient(
                 session, new RequestIds(random.nextLong() | 1), dispatcher, random::nextLong, builder.callTimeout);
-        disk = Executors.newSingleThreadExecutor(daemon("attune-snapshots"));
+        // A listener that is still running when the client closes may submit one more task.
+        disk = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                daemon("attune-snapshots"),
+                new ThreadPoolExecutor.DiscardPolicy());
         files = new FileClient(session, builder.callTimeout);
         configs = new ConfigClient(
                 session,

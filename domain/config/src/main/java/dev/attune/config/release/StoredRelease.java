@@ -8,6 +8,7 @@ import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.resolve.References;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigCodec;
+import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.text.TextFile;
@@ -59,6 +60,23 @@ public record StoredRelease(
     /** Creates a release in the format that its suffix selects. */
     public StoredRelease(Release release, Map<String, String> bindings, boolean fixed, boolean gray) {
         this(release, bindings, fixed, gray, null, false);
+    }
+
+    /** Returns a copy with another content, for a rollback that keeps some current values. */
+    public StoredRelease withText(Bytes text) {
+        if (text.equals(release.text())) return this;
+        Release edited = new Release(
+                release.number(),
+                release.kind(),
+                release.author(),
+                release.message(),
+                release.timeMillis(),
+                release.revision(),
+                release.parent(),
+                Digests.sha256(text),
+                Digests.md5(text),
+                text);
+        return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency);
     }
 
     /** Returns the format of this release of the file. */

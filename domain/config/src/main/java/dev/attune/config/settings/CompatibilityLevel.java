@@ -88,6 +88,9 @@ public record CompatibilityLevel(int number) {
         EXEC_SETTLES_LONGER(
                 3, "A program that attune exec has restarted must stay up for 10 or 30 seconds instead of 3."),
         AGENTS_TAKE_TURNS(4, "From their next start, agents with --health or a preset reload one host at a time."),
+        TUNING_CONTINUES(
+                4,
+                "A deployed value of a tuned key does not suspend its policy, and a lowered limit returns when its metrics stop."),
         ;
 
         private final int since;

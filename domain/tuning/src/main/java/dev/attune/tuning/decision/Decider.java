@@ -47,15 +47,19 @@ public record Decider(
         if (tick.mode() == Mode.OFF) return ended(tick, memory, memory, none(tick, "the policy is off"), Outcome.OFF);
         Memory now = trackMissingData(tick, memory);
         GuardOutcome standing = guards.checkStanding(tick.current(), tick.missing(), tick.facts(), now.guards());
-        if (standing.refusal() == RefusalReason.NO_DATA) {
-            GuardOutcome known = guards.checkStanding(tick.current(), "", tick.facts(), now.guards());
-            if (known.refusal() == null && controller instanceof GoalController goal) {
+        GuardOutcome known = guards.checkStanding(tick.current(), "", tick.facts(), now.guards());
+        // New instances count towards the total before they report anything.
+        if (known.refusal() == null && tick.current().number() > tick.ceiling())
+            return overTotal(tick, memory, now, known.passed());
+        if (known.refusal() == null && standing.refusal() == RefusalReason.NO_DATA) {
+            boolean returns = tick.signals().containsKey(Tick.FALLBACK);
+            if (!returns && controller instanceof GoalController goal) {
                 Optional<GoalStep> undo = goal.stepWithoutData(now.goal(), observe(tick, now));
                 if (undo.isPresent()) return applyStep(undo.get(), tick, memory, now, known.passed());
             }
             Proposal fallback = fallback(tick, now);
-            if (known.refusal() == null && fallback.change())
-                return submit(tick, memory, now, now.threshold(), fallback, ChangeKind.ADJUSTMENT, known.passed());
+            ChangeKind kind = returns ? ChangeKind.RESTORE : ChangeKind.ADJUSTMENT;
+            if (fallback.change()) return submit(tick, memory, now, now.threshold(), fallback, kind, known.passed());
         }
         if (standing.refusal() != null) return refused(tick, memory, now, none(tick, "not evaluated"), standing);
         if (tick.acknowledged() < ACKNOWLEDGED_MIN) {
@@ -68,7 +72,7 @@ public record Decider(
                     now.guards());
             return refused(tick, memory, now, none(tick, "not evaluated"), waiting);
         }
-        if (tick.current().number() > tick.ceiling()) return overTotal(tick, memory, now, standing.passed());
+
         return controller.match(new Controller.Cases<>() {
             @Override
             public Decision goal(GoalController goal) {
@@ -240,6 +244,12 @@ public record Decider(
                     case HOLD -> tick.current();
                     case FALLBACK -> onMissing.fallback();
                     case LAST_GOOD -> tick.lastGood();
+                    case DECLARED -> {
+                        double home = Math.min(
+                                tick.value(Tick.FALLBACK),
+                                Math.min(tick.ceiling(), guards.limits().high()));
+                        yield home > tick.current().number() ? Setting.of(home) : tick.current();
+                    }
                 };
         long missingFor = tick.nowMillis() - Math.min(tick.nowMillis(), now.missingSinceMillis());
         if (to.text().isEmpty() || to.sameAs(tick.current()) || missingFor < onMissing.afterMillis())

@@ -2,8 +2,10 @@ package dev.attune.tuning.decision;
 
 import dev.attune.model.Bytes;
 import dev.attune.model.wire.Encoder;
+import dev.attune.tuning.control.GoalController;
 import dev.attune.tuning.control.Proposal;
 import dev.attune.tuning.guard.GuardOutcome;
+import dev.attune.tuning.guard.RefusalReason;
 
 /**
  * The inputs and the result of one tick of a policy. Immutable. Its encoding is canonical, so equal decisions have
@@ -64,5 +66,27 @@ public record Decision(
     /** Returns whether a value must be written now. */
     public boolean applies() {
         return outcome == Outcome.APPLY;
+    }
+
+    /** Returns whether the metric is known to meet the goal, also if a safety check kept the controller from running. */
+    public boolean meetsGoal() {
+        return measureExcess() <= 0;
+    }
+
+    /** Returns whether the goal is missed, and something other than its own pace keeps an acting policy from changing the key. */
+    public boolean isKeptFromGoal() {
+        RefusalReason refusal = guards.refusal();
+        if (refusal == null || tick.mode().compareTo(Mode.APPROVE) < 0) return false;
+        return switch (refusal) {
+            case KILLED, PINNED, FROZEN, BUSY, CONFLICT, BUDGET, QUARANTINE, BLAST, TRIPPED, UNACKNOWLEDGED ->
+                measureExcess() > 0;
+            case NO_DATA, TOO_SMALL, STABILIZING, COOLDOWN, CLAMPED, NOT_BINDING -> false;
+        };
+    }
+
+    private double measureExcess() {
+        return decider.controller() instanceof GoalController controller
+                ? controller.goal().excess(tick.value("metric"))
+                : Double.NaN;
     }
 }

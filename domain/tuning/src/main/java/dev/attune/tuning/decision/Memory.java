@@ -45,6 +45,11 @@ public record Memory(
         return new Memory(forgiven, threshold, missingSinceMillis, "", Bytes.EMPTY);
     }
 
+    /** Returns the state for a new declared value, which a threshold must not replace with the value from before its incident. */
+    public Memory withoutIncident() {
+        return withThreshold(ThresholdController.State.START);
+    }
+
     public Memory withGuards(GuardState state) {
         return new Memory(state, threshold, missingSinceMillis, tripped, goal);
     }

@@ -16,7 +16,9 @@ public record OnMissing(Action action, Setting fallback, long afterMillis) {
         /** Apply a fixed value. */
         FALLBACK,
         /** Apply the last value known to be good. */
-        LAST_GOOD
+        LAST_GOOD,
+        /** Return to the declared value in one step, if the tick offers it as {@link Tick#FALLBACK}. */
+        DECLARED
     }
 
     /** Keeps the current value. */

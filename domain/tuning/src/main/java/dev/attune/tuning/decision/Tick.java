@@ -52,6 +52,9 @@ public record Tick(
     /** The signal with the value that people released; if it is absent, that is the current value. */
     public static final String DECLARED = "valueDeclared";
 
+    /** The signal with the value to which a lowered limit returns while metrics are missing; absent if it must stay. */
+    public static final String FALLBACK = "valueFallback";
+
     public Tick {
         if (nowMillis < 0 || elapsedMillis < 0)
             throw new IllegalArgumentException("time: " + nowMillis + ", " + elapsedMillis + " (expected: >= 0)");

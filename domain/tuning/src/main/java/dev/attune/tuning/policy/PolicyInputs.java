@@ -46,9 +46,18 @@ public record PolicyInputs(SortedMap<String, Evaluation> signals, GuardFacts.Bin
 
     /** Returns these inputs with the declared value of the key, if that is a number. */
     public PolicyInputs withDeclared(Setting declared) {
-        if (!declared.isNumber()) return this;
+        return with(Tick.DECLARED, declared);
+    }
+
+    /** Returns these inputs with the value to return to, if one of them is missing. */
+    public PolicyInputs withFallback(Setting value) {
+        return signals.values().stream().anyMatch(Evaluation::isMissing) ? with(Tick.FALLBACK, value) : this;
+    }
+
+    private PolicyInputs with(String signal, Setting value) {
+        if (!value.isNumber()) return this;
         TreeMap<String, Evaluation> all = new TreeMap<>(signals);
-        all.put(Tick.DECLARED, new Evaluation(declared.number(), "", List.of()));
+        all.put(signal, new Evaluation(value.number(), "", List.of()));
         return new PolicyInputs(all, binding);
     }
 

@@ -13,6 +13,7 @@ import org.yaml.snakeyaml.nodes.Node;
 final class RhythmReader {
     private static final long TICK_MILLIS = 30_000;
     private static final long MISSING_MILLIS = 180_000;
+    private static final long LIMIT_MISSING_MILLIS = 30_000;
     private static final int CHANGES_PER_HOUR = 6;
 
     /** A goal without a gain may double a value to relieve, and halve it to give capacity back. */
@@ -32,7 +33,7 @@ final class RhythmReader {
         boolean directed = method instanceof Method.ByGoal goal && goal.helps() != 0;
         long tick = given.duration("tick", Math.max(1_000, directed ? steps.millis() : steps.scale(TICK_MILLIS)));
         int perHour = given.count("perHour", CHANGES_PER_HOUR);
-        OnMissing onMissing = onMissing(given, steps);
+        OnMissing onMissing = onMissing(given, method, steps);
         double coverage = given.number("minCoverage", Quality.DEFAULT.coverageMin());
         int instances = given.count("minInstances", 0);
         TuningPolicy.Rhythm rhythm = Fields.checked(
@@ -49,7 +50,16 @@ final class RhythmReader {
         return rhythm;
     }
 
-    private static OnMissing onMissing(Fields given, Steps steps) {
+    /** A lowered limit holds work back, so it needs evidence to stay. That of a hard goal protects the instance, and stays without any. */
+    private static OnMissing onMissing(Fields given, Method method, Steps steps) {
+        if (!given.has("onMissing")
+                && method instanceof Method.ByGoal by
+                && by.helps() < 0
+                && by.goal().kind() == Goal.Kind.SOFT)
+            return new OnMissing(
+                    OnMissing.Action.DECLARED,
+                    Setting.of(""),
+                    given.duration("missingFor", steps.scale(LIMIT_MISSING_MILLIS)));
         String action = given.text("onMissing", "hold");
         long after = given.duration("missingFor", steps.scale(MISSING_MILLIS));
         if (action.equals("hold")) return OnMissing.HOLD;

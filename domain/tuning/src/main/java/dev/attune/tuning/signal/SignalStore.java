@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,12 @@ public final class SignalStore {
     /** A series without samples for this long may be replaced when the store is full. */
     private static final long IDLE_MILLIS_MAX = 14L * 24 * 3_600_000;
 
+    /** An instance that has sent nothing for this long counts as departed. OpenTelemetry exports once a minute, and announces no shutdown. */
+    private static final long DEPARTED_MILLIS = 130_000;
+
+    /** The server derives these series from log lines, and continues them for an instance that is silent. */
+    private static final String LOG_PREFIX = "log_";
+
     private final String application;
     private final SignalLimits limits;
     private final Steps steps;
@@ -51,6 +58,7 @@ public final class SignalStore {
     // The times of the last scans of a full store. All samples of a request have the same time, so they share one scan.
     private long discoveredScanMillis = Long.MIN_VALUE;
     private long keptScanMillis = Long.MIN_VALUE;
+    private long departedScanMillis = Long.MIN_VALUE;
     private Runnable limitCheck = () -> {};
     private long bytes;
     private long keptBytesMax = Long.MAX_VALUE;
@@ -239,12 +247,14 @@ public final class SignalStore {
         if (sample.endsSeries()) return SampleOutcome.DUPLICATE;
         SeriesId id = sample.series();
         boolean isNeeded = matches(needed, id);
+        if (keptCount >= limits.seriesMax()) evictDeparted(nowMillis);
         if (keptCount >= limits.seriesMax() && !(isNeeded && displaceOne()) && !evictIdleSeries(nowMillis))
             return SampleOutcome.SERIES_BUDGET;
         Series series = create(sample);
         series.needed = isNeeded;
         SampleOutcome outcome = series.accept(sample);
         long size = id.bytes() + series.bytes();
+        if (bytes + size > keptBytesMax) evictDeparted(nowMillis);
         // The next eviction makes room for a needed series.
         if (bytes + size > (isNeeded ? Math.max(keptBytesMax, growthBytesMax) : keptBytesMax))
             return SampleOutcome.MEMORY_BUDGET;
@@ -264,7 +274,7 @@ public final class SignalStore {
     private SampleOutcome discover(Sample sample, long nowMillis) {
         if (!discovered.containsKey(sample.series()) && discovered.size() >= limits.discoveredMax()) {
             if (discoveredScanMillis != nowMillis)
-                discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);
+                discovered.values().removeIf(each -> each.atMillis() < nowMillis - DEPARTED_MILLIS);
             discoveredScanMillis = nowMillis;
             if (discovered.size() >= limits.discoveredMax()) return SampleOutcome.SERIES_BUDGET;
         }
@@ -291,6 +301,22 @@ public final class SignalStore {
         reporting.interrupt(series.id.instance());
         keptCount--;
         bytes -= series.id.bytes() + series.bytes();
+    }
+
+    /** Drops up to a tenth of the series, starting with the instance that departed first. An idle series of a reporting instance stays. */
+    private void evictDeparted(long nowMillis) {
+        if (departedScanMillis == nowMillis) return;
+        List<Series> sent = allKept();
+        sent.removeIf(each -> each.id.metric().startsWith(LOG_PREFIX));
+        Map<String, Long> heard = new TreeMap<>();
+        for (Series each : sent) heard.merge(each.id.instance(), each.lastAtMillis(), Math::max);
+        ToLongFunction<Series> lastHeard = each -> heard.getOrDefault(each.id.instance(), nowMillis);
+        sent.removeIf(each -> lastHeard.applyAsLong(each) >= nowMillis - DEPARTED_MILLIS);
+        if (sent.isEmpty()) departedScanMillis = nowMillis;
+        sent.stream()
+                .sorted(Comparator.comparingLong(lastHeard))
+                .limit(1 + keptCount / 10)
+                .forEach(this::drop);
     }
 
     private boolean evictIdleSeries(long nowMillis) {

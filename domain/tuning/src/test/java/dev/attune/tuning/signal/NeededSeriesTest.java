@@ -87,6 +87,23 @@ class NeededSeriesTest {
         assertThat(query.countLogMessages("disk full", 6 * STEP).value()).isZero();
     }
 
+    @Test
+    void podsThatLeaveWithoutNotice_makeRoomForNewOnes() {
+        store.want(List.of(WAIT), List.of());
+        SeriesId rare = SeriesId.of("wait_seconds", "steady", Map.of("uri", "/rare"));
+        offer(new Sample.Gauge(rare, at(0), 1));
+        for (int pod = 0; pod < 300; pod++) {
+            offer(new Sample.Gauge(SeriesId.of("wait_seconds", "steady"), at(pod), 1));
+            for (int route = 0; route < 40; route++)
+                for (String metric : List.of("wait_seconds", "other"))
+                    offer(new Sample.Gauge(SeriesId.of(metric, "pod" + pod, Map.of("uri", "/" + route)), at(pod), 1));
+        }
+
+        assertThat(store.admissions()).containsOnlyKeys(SampleOutcome.KEPT, SampleOutcome.DISCOVERED);
+        assertThat(store.seriesCount()).isBetween(4_400, 5_000);
+        assertThat(store.kept()).anyMatch(each -> each.series().equals(rare));
+    }
+
     private void offer(Sample sample) {
         store.offer("orders", sample, sample.atMillis());
     }

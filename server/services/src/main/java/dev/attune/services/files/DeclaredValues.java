@@ -1,12 +1,15 @@
 package dev.attune.services.files;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.record.Records;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +64,18 @@ public final class DeclaredValues {
      */
     public record Tuning(@Nullable Bytes merged, List<TunedKey> kept, TxnAttachments record) {
         public static final Tuning NONE = new Tuning(null, List.of(), TxnAttachments.NOTHING);
+
+        public Tuning with(Operation write) {
+            return new Tuning(merged, kept, record.with(write));
+        }
     }
+
+    /**
+     * A new value for a key of an acting policy.
+     *
+     * @param tuned the value that it replaces; null unless a policy had set that
+     */
+    public record Replacement(String key, String value, @Nullable String tuned, TuningPolicy policy) {}
 
     /** The stored record of one file. */
     record Stored(Map<String, Entry> keys) {}
@@ -69,9 +84,13 @@ public final class DeclaredValues {
      * @param tuned the values that the latest change by a policy can have left in the file
      * @param earlier the declared values that were replaced by a copy of the tuned value, oldest first. The copy may come from a downloaded
      *     file, while the repository still has one of these
+     * @param since the first release that is known to have this declared value; null if an earlier version wrote the entry
      */
     record Entry(
-            String declared, List<String> tuned, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> earlier) {
+            String declared,
+            List<String> tuned,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> earlier,
+            @Nullable Long since) {
         Entry {
             earlier = Objects.requireNonNullElse(earlier, List.of());
         }
@@ -91,25 +110,28 @@ public final class DeclaredValues {
                                             .filter(each -> !each.equals(value))
                                             .limit(EARLIER_MAX - 1),
                                     Stream.of(declared))
-                            .toList());
+                            .toList(),
+                    since);
         }
     }
 
     /**
      * Returns the write that accompanies a change by a policy. The transaction must also release the file, which orders these writes.
      *
+     * @param release the current release
      * @param outcomes the values that the key can have afterwards; includes {@code from} if a rollout may undo the change
      */
     public static Operation planChange(
-            KeyspaceClient reads, Coordinate file, String key, String from, List<String> outcomes) {
+            KeyspaceClient reads, Coordinate file, long release, String key, String from, List<String> outcomes) {
         Map<String, Entry> stored = read(reads, file, ReadLevel.LINEARIZABLE);
         Map<String, Entry> entries = new TreeMap<>(stored);
         Entry last = entries.get(key);
         entries.put(
                 key,
                 last != null && last.tuned.contains(from)
-                        ? new Entry(last.declared, outcomes, last.earlier)
-                        : new Entry(from, outcomes, List.of()));
+                        ? new Entry(
+                                last.declared, outcomes, last.earlier, Objects.requireNonNullElse(last.since, release))
+                        : new Entry(from, outcomes, List.of(), release));
         return Operation.Put.of(storeKey(file), Records.write(new Stored(entries)));
     }
 
@@ -173,6 +195,62 @@ public final class DeclaredValues {
                 planRecord(snapshot.view(), file, content));
     }
 
+    /** Merges the tuned values into the content of an earlier release, for each key whose declared value was the same then. */
+    public Tuning keepInRollback(FileSnapshot snapshot, long release, Bytes content) {
+        Coordinate file = snapshot.file();
+        Map<String, Entry> entries = read(snapshot);
+        if (entries.isEmpty() || snapshot.readRelease(release).declaredFormat() != null) return Tuning.NONE;
+        Bytes current = snapshot.readCurrentContent();
+        Map<String, String> earlier = parseKeys(file, content);
+        List<TunedKey> kept = new ArrayList<>();
+        Bytes merged = content;
+        for (TunedKey each : selectValid(file, entries, current, listActing(snapshot))) {
+            Entry entry = Objects.requireNonNull(entries.get(each.key()));
+            String then = earlier.get(each.key());
+            if (then == null || then.equals(each.tuned())) continue;
+            if (!entry.wasDeclared(then) && (entry.since == null || release < entry.since)) continue;
+            try {
+                merged = KeyEdits.set(file.file(), merged, each.key(), each.tuned(), NodeLimits.parsing());
+                if (!each.tuned().equals(each.declared())) kept.add(each);
+            } catch (AttuneException e) {
+                // The key cannot be edited alone in that release. A rollback must work nevertheless.
+                if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            }
+        }
+        boolean undoesOnlyTuning = merged.equals(current)
+                && !store.compatibilityLevel().enables(CompatibilityLevel.Behavior.TUNING_CONTINUES);
+        return undoesOnlyTuning ? Tuning.NONE : new Tuning(merged, kept, TxnAttachments.NOTHING);
+    }
+
+    /** Returns the content that a rollback would release, in a state that is at least this recent. */
+    public Bytes previewRollback(Coordinate file, long release, ReadLevel level) {
+        return transactions.read(level, view -> {
+            FileSnapshot snapshot = FileSnapshot.read(view, cache, file);
+            Bytes content = snapshot.readRelease(release).release().text();
+            return Objects.requireNonNullElse(
+                    keepInRollback(snapshot, release, content).merged(), content);
+        });
+    }
+
+    /** Returns the keys of acting policies to which a content gives other values than a release does. */
+    public List<Replacement> listReplaced(FileSnapshot snapshot, long release, Supplier<Bytes> content) {
+        List<TuningPolicy> acting = release == 0 ? List.of() : listActing(snapshot);
+        if (acting.isEmpty()) return List.of();
+        Map<String, Entry> entries = read(snapshot);
+        Map<String, String> before = parseKeys(
+                snapshot.file(), snapshot.readRelease(release).release().text());
+        List<Replacement> replaced = new ArrayList<>();
+        parseKeys(snapshot.file(), content.get()).forEach((key, value) -> {
+            String old = before.get(key);
+            if (old == null || old.equals(value)) return;
+            Entry entry = entries.get(key);
+            boolean tuned = entry != null && entry.tuned.contains(old) && !entry.declared.equals(old);
+            findOwner(key, acting)
+                    .ifPresent(policy -> replaced.add(new Replacement(key, value, tuned ? old : null, policy)));
+        });
+        return replaced;
+    }
+
     /** Returns the content that a deployment would release, in a state that is at least this recent. */
     public Bytes preview(Coordinate file, Bytes content, ReadLevel level) {
         return Objects.requireNonNullElse(
@@ -188,9 +266,7 @@ public final class DeclaredValues {
     }
 
     private static Map<String, Entry> deploy(Coordinate file, Bytes content, Map<String, Entry> stored) {
-        Map<String, String> values = Documents.findKeys(
-                        file.file(), Format.of(file.file()), content, NodeLimits.parsing())
-                .orElse(Map.of());
+        Map<String, String> values = parseKeys(file, content);
         Map<String, Entry> next = new TreeMap<>(stored);
         next.replaceAll((key, entry) -> entry.withDeployed(values.getOrDefault(key, entry.declared)));
         return next;
@@ -198,43 +274,63 @@ public final class DeclaredValues {
 
     /** Returns the keys of the current release that differ from their declared values because of a policy. */
     private List<TunedKey> findTuned(FileSnapshot snapshot) {
-        Coordinate file = snapshot.file();
-        if (snapshot.pointer().map(Pointer::isDeleted).orElse(true)) return List.of();
-        Map<String, Entry> entries =
-                snapshot.view().get(storeKey(file)).map(DeclaredValues::decode).orElse(Map.of());
+        Map<String, Entry> entries = read(snapshot);
         if (entries.isEmpty()) return List.of();
-        Bytes content = snapshot.readCurrentContent();
-        List<PolicyFiles.Found> found = policies.findInOverlayOf(snapshot.view(), file);
-        return selectValid(file, entries, content, found);
+        return selectValid(snapshot.file(), entries, snapshot.readCurrentContent(), listActing(snapshot)).stream()
+                .filter(each ->
+                        !each.tuned().equals(each.declared()) || !each.earlier().isEmpty())
+                .toList();
     }
 
     private static List<TunedKey> selectValid(
-            Coordinate file, Map<String, Entry> entries, Bytes content, List<PolicyFiles.Found> policies) {
-        Map<String, String> values = Documents.findKeys(
-                        file.file(), Format.of(file.file()), content, NodeLimits.parsing())
-                .orElse(Map.of());
+            Coordinate file, Map<String, Entry> entries, Bytes content, List<TuningPolicy> policies) {
+        Map<String, String> values = parseKeys(file, content);
         List<TunedKey> tuned = new ArrayList<>();
         entries.forEach((key, entry) -> {
             String value = values.get(key);
-            if (value == null
-                    || (value.equals(entry.declared) && entry.earlier.isEmpty())
-                    || !entry.tuned.contains(value)) return;
-            findOwner(file, key, policies)
-                    .ifPresent(owner -> tuned.add(new TunedKey(key, entry.declared, value, owner, entry.earlier)));
+            if (value == null || !entry.tuned.contains(value)) return;
+
+            findOwner(key, policies)
+                    .ifPresent(owner -> tuned.add(new TunedKey(
+                            key, entry.declared, value, owner.metadata().name(), entry.earlier)));
         });
         return tuned;
     }
 
-    private static Optional<String> findOwner(Coordinate file, String key, List<PolicyFiles.Found> policies) {
+    private static Optional<TuningPolicy> findOwner(String key, List<TuningPolicy> policies) {
         return policies.stream()
-                .map(PolicyFiles.Found::policy)
-                .filter(TuningPolicy.class::isInstance)
-                .map(TuningPolicy.class::cast)
-                .filter(each -> each.mode() == Mode.AUTO || each.mode() == Mode.APPROVE)
-                .filter(each ->
-                        each.action().file().equals(file.file()) && each.keys().contains(key))
-                .max(Comparator.comparingInt(each -> each.action().priority()))
-                .map(each -> each.metadata().name());
+                .filter(each -> each.keys().contains(key))
+                .max(Comparator.comparingInt(each -> each.action().priority()));
+    }
+
+    /** Returns the policies that may change a file. */
+    private List<TuningPolicy> listActing(FileSnapshot snapshot) {
+        try {
+            return policies.findInOverlayOf(snapshot.view(), snapshot.file()).stream()
+                    .map(PolicyFiles.Found::policy)
+                    .filter(TuningPolicy.class::isInstance)
+                    .map(TuningPolicy.class::cast)
+                    .filter(each -> each.mode() == Mode.AUTO || each.mode() == Mode.APPROVE)
+                    .filter(each -> each.action().file().equals(snapshot.file().file()))
+                    .toList();
+        } catch (AttuneException e) {
+            // Policies that are too large to load must not prevent a rollback or an emergency release.
+            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            return List.of();
+        }
+    }
+
+    private static Map<String, String> parseKeys(Coordinate file, Bytes content) {
+        return Documents.findKeys(file.file(), Format.of(file.file()), content, NodeLimits.parsing())
+                .orElse(Map.of());
+    }
+
+    private static Map<String, Entry> read(FileSnapshot snapshot) {
+        if (snapshot.current() == 0) return Map.of();
+        return snapshot.view()
+                .get(storeKey(snapshot.file()))
+                .map(DeclaredValues::decode)
+                .orElse(Map.of());
     }
 
     private static Map<String, Entry> read(KeyspaceClient reads, Coordinate file, ReadLevel level) {

@@ -97,6 +97,7 @@ final class LevelImpact {
             case TUNING_IMMEDIATE ->
                 hasPolicy(
                         content, each -> each.action().stagedByDefault() && !(each.method() instanceof Method.ByClimb));
+            case TUNING_CONTINUES -> hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0);
             case FLAG_OFF_FIRST -> hasPolicy(content, each -> each.offValue().isPresent());
             // The others depend on requests, not on stored content.
             default -> false;

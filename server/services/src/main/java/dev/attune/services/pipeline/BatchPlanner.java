@@ -10,9 +10,11 @@ import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.checks.ServedFormat;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.ManualValue;
 import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.imports.ReferenceBinder;
@@ -94,7 +96,7 @@ final class BatchPlanner {
         ResolvedEdit resolved;
         try {
             if (!batch.single()) FilePlanner.requireBase(edit.base(), stored.current());
-            resolved = resolve(edit, stored);
+            resolved = markManualValues(resolve(edit, stored));
         } catch (AttuneException e) {
             throw batch.describe(edit.file(), e);
         }
@@ -107,6 +109,25 @@ final class BatchPlanner {
         pending.contents().put(edit.file(), content);
         if (edit instanceof FileEdit.PutEncrypted put && put.settings() != null)
             pending.addSettings(edit.file(), resolved.snapshot().settings());
+    }
+
+    /** An author who names a key, edits a release or acts in an emergency overrides the tuning. Any other file only declares values. */
+    private ResolvedEdit markManualValues(ResolvedEdit resolved) {
+        FileEdit edit = resolved.edit();
+        boolean manual = edit instanceof FileEdit.EditKeys
+                || (edit instanceof FileEdit.Put && batch.single() && edit.base() > 0)
+                || batch.metadata().has(Exemption.EMERGENCY);
+        NextContent content = resolved.newContent().orElse(null);
+        if (!manual
+                || content == null
+                || edit instanceof FileEdit.OfCanary
+                || batch.metadata().kind() == ReleaseKind.TUNING) return resolved;
+        DeclaredValues.Tuning tuning = resolved.tuning();
+        for (DeclaredValues.Replacement each :
+                declared.listReplaced(resolved.snapshot(), resolved.snapshot().current(), content::bytes))
+            tuning = tuning.with(
+                    new ManualValue(each.value(), batch.metadata().timeMillis()).store(edit.file(), each.key()));
+        return new ResolvedEdit(edit, resolved.snapshot(), content, resolved.storesFormat(), tuning);
     }
 
     /** Computes the content that an edit leads to. */
@@ -134,7 +155,10 @@ final class BatchPlanner {
         if (edit instanceof FileEdit.RollBack back) {
             if (stored.pointer().isEmpty()) throw FilePlanner.notFound(file);
             Bytes earlier = stored.readRelease(back.release()).release().text();
-            return new ResolvedEdit(edit, stored, new NextContent(file, stored.format(), earlier, Set.of(), null));
+            DeclaredValues.Tuning tuning = declared.keepInRollback(stored, back.release(), earlier);
+            Bytes content = Objects.requireNonNullElse(tuning.merged(), earlier);
+            return new ResolvedEdit(
+                    edit, stored, new NextContent(file, stored.format(), content, Set.of(), null), false, tuning);
         }
         return new ResolvedEdit(edit, stored, null);
     }

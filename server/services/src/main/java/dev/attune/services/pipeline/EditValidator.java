@@ -30,6 +30,7 @@ import dev.attune.services.pipeline.Plan.PlannedEdit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +156,7 @@ final class EditValidator {
                 metadata -> PLANNER.rollback(
                         snapshot.file(),
                         snapshot.pointer().orElseThrow(),
-                        snapshot.readRelease(back.release()),
+                        snapshot.readRelease(back.release()).withText(Objects.requireNonNull(resolved.bytes())),
                         checked,
                         metadata));
     }

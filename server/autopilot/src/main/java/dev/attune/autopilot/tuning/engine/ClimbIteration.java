@@ -247,7 +247,7 @@ final class ClimbIteration {
             boolean moved = Math.abs(left[i] - now[i])
                     >= policy.spec().climb().ranges().get(i).step();
             String key = policy.spec().keys().get(i);
-            guardInputs.handPin(target, moved).ifPresent(pin -> pins.put(key, pin));
+            guardInputs.handPin(target, key, moved).ifPresent(pin -> pins.put(key, pin));
         }
         return pins;
     }

@@ -116,7 +116,7 @@ final class ClimbWriter {
                 decision.from().text(),
                 decision.candidate().text(),
                 decision.sentence(),
-                log.health(false, decision.refusal(), decision.tick().nowMillis()));
+                log.health(false, false, decision.refusal(), decision.tick().nowMillis()));
         return log.entry(decision.tick().nowMillis(), null, said, decision.toBytes());
     }
 

@@ -66,8 +66,10 @@ final class DecisionLog {
     }
 
     /** Returns the policy's health after a decision. */
-    PolicyHealth health(boolean goalLost, @Nullable RefusalReason refusal, long nowMillis) {
-        return at.state().health().next(goalLost, refusal == RefusalReason.NO_DATA, nowMillis, problemAfterMillis());
+    PolicyHealth health(boolean goalLost, boolean blocked, @Nullable RefusalReason refusal, long nowMillis) {
+        return at.state()
+                .health()
+                .next(goalLost, blocked, refusal == RefusalReason.NO_DATA, nowMillis, problemAfterMillis());
     }
 
     long problemAfterMillis() {
@@ -82,7 +84,11 @@ final class DecisionLog {
         PolicyHealth before = at.state().health();
         PolicyHealth after = entry.said().health();
         if (after != null && after.goalLost() && !before.goalLost())
-            changes.alert(transaction, TuningAlert.Kind.LOST_GOAL, entry.said().sentence());
+            changes.alert(
+                    transaction,
+                    TuningAlert.Kind.LOST_GOAL,
+                    (after.blockedSinceMillis() == 0 ? "" : "The goal is missed, and the policy may not act. ")
+                            + entry.said().sentence());
         if (after != null && after.dataGap() && !before.dataGap())
             changes.alert(transaction, TuningAlert.Kind.DATA_GAP, entry.said().sentence());
         long kept = Math.min(

@@ -210,7 +210,11 @@ final class DecisionWriter {
                 due.tick().current().text(),
                 decision.guards().to().text(),
                 Explanation.sentence(decision),
-                log.health(isGoalLost(decision), refusal, due.tick().nowMillis()));
+                log.health(
+                        isGoalLost(decision),
+                        decision.isKeptFromGoal(),
+                        refusal,
+                        due.tick().nowMillis()));
         return log.entry(due.tick().nowMillis(), due.model(), said, decision.encodeBody())
                 .withGoalStates(decision.encodeGoalStates());
     }
@@ -220,10 +224,24 @@ final class DecisionWriter {
         Map<String, Double> evidence = decision.proposal().evidence();
         Double missed = evidence.get(GoalStep.MISSED_SECONDS);
         boolean wasLost = at.state().health().goalLost();
-        if (missed == null) return wasLost && decision.outcome() == Outcome.REFUSED;
+        if (missed == null) return wasLost && decision.outcome() == Outcome.REFUSED && !decision.meetsGoal();
         return evidence.containsKey(GoalStep.LOST)
                 || missed * 1_000 >= log.problemAfterMillis()
                 || (wasLost && missed > 0);
+    }
+
+    /** Continues from a value that people have declared. That value is not verified, and never rolled back. */
+    void startFrom(String value, TargetFile file) {
+        PolicyState state = at.state();
+        PolicyState.Verifying watched = state.verifying();
+        end(
+                watched == null ? List.of() : watched.decisions(),
+                OutcomeEntry.What.OVERTAKEN,
+                "The key was changed to " + value + " by " + file.author() + "; it is left as it is.",
+                state.expecting(value)
+                        .withLastGood(value)
+                        .verifying(null)
+                        .withMemory(state.remembered().withoutIncident()));
     }
 
     /** Ends the verification of a change that all instances have, by keeping it or rolling it back. */

@@ -138,7 +138,12 @@ final class DeclaredValueRestorer {
                 .when(plan.conditions())
                 .write(plan.operations())
                 .write(DeclaredValues.planChange(
-                        services.reads(), file, change.key(), change.from(), List.of(change.to())))
+                        services.reads(),
+                        file,
+                        change.file().release(),
+                        change.key(),
+                        change.from(),
+                        List.of(change.to())))
                 .write(services.audit()
                         .record(id.principal(), "tune.revert", file + " " + change.key(), change.message()))
                 .put(TuneKeys.outcome(id, state.number(), outcome.what()), outcome.encode())

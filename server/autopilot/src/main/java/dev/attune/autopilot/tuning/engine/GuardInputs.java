@@ -9,7 +9,9 @@ import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.ReleaseKind;
+import dev.attune.services.files.ManualValue;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.decision.Claim;
@@ -30,7 +32,7 @@ import java.util.Optional;
  * @param emergency whether the policy may bypass the approvals and freezes of its environment
  */
 record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, boolean emergency) {
-    private static final long HAND_PIN_MILLIS = 3_600_000;
+    private static final String BY_HAND = "set by hand";
 
     GuardInputs(TuningServices services, PolicyContext at, long nowMillis) {
         this(services, at, nowMillis, false);
@@ -115,10 +117,20 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
         return "";
     }
 
-    /** Returns a one-hour pin if a user has changed a key that a policy tunes. */
-    Optional<ManualOverride> handPin(TargetFile target, boolean moved) {
-        if (!moved || target.kind() == ReleaseKind.TUNING) return Optional.empty();
-        return Optional.of(new ManualOverride(target.author(), nowMillis, nowMillis + HAND_PIN_MILLIS, "set by hand"));
+    /** Returns a pin if a user has overridden a key that a policy tunes. It never replaces a pin that a user has set. */
+    Optional<ManualOverride> handPin(TargetFile target, String key, boolean moved) {
+        if (!moved || (target.kind() == ReleaseKind.TUNING && !continuesTuning())) return Optional.empty();
+        String pin = at.snapshot().pinned(at.policy().id(), key, nowMillis);
+        if (!pin.isEmpty() && !pin.endsWith(BY_HAND)) return Optional.empty();
+        return target.setting(key)
+                .filter(value ->
+                        ManualValue.suspendsTuning(services.reads(), target.file(), key, value.text(), nowMillis))
+                .map(value ->
+                        new ManualOverride(target.author(), nowMillis, nowMillis + ManualValue.PIN_MILLIS, BY_HAND));
+    }
+
+    boolean continuesTuning() {
+        return at.view().level().enables(CompatibilityLevel.Behavior.TUNING_CONTINUES);
     }
 
     /** Returns the policy that takes precedence over this one's proposal for a key; empty if there is none. */

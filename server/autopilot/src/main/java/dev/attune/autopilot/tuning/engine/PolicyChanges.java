@@ -145,7 +145,8 @@ public final class PolicyChanges {
     }
 
     private Operation rememberDeclared(KeyChange change, List<String> outcomes) {
-        return DeclaredValues.planChange(services.reads(), change.file().file(), change.key(), change.from(), outcomes);
+        return DeclaredValues.planChange(
+                services.reads(), change.file().file(), change.file().release(), change.key(), change.from(), outcomes);
     }
 
     private DecisionEntry.Effect rollOut(

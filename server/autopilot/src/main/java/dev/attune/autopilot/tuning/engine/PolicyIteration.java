@@ -8,10 +8,12 @@ import dev.attune.autopilot.tuning.state.ManualOverride;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
+import dev.attune.tuning.decision.OnMissing;
 import dev.attune.tuning.decision.Tick;
 import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.policy.ImmediateChangeEvaluator;
@@ -80,6 +82,10 @@ final class PolicyIteration {
             // The policy cannot be evaluated. Its status shows the reason.
             return;
         }
+        if (isNewlyDeclared(file, current.get())) {
+            writer.startFrom(current.get().text(), file);
+            return;
+        }
         Seen seen = queryMetrics(file);
         PolicyState.Verifying watched = at.state().verifying();
         if (watched != null) {
@@ -89,15 +95,25 @@ final class PolicyIteration {
                 return;
             }
         }
-        PolicyInputs inputs = seen.inputs;
-        if (policy.spec().method() instanceof Method.ByGoal)
-            inputs = inputs.withDeclared(Setting.of(DeclaredValues.findDeclared(
-                    services.reads(), file.file(), policy.key(), current.get().text())));
-        Tick tick = tick(file, current.get(), inputs);
+        Tick tick = tick(file, current.get(), addDeclared(seen.inputs, file, current.get()));
         writer.decide(
                 new DecisionWriter.DueTick(decider, model, file, tick, handPin(file, current.get())),
                 decision ->
                         guardInputs.owner(policy.key(), decision.guards().to().text()));
+    }
+
+    private PolicyInputs addDeclared(PolicyInputs inputs, TargetFile file, Setting current) {
+        if (!(policy.spec().method() instanceof Method.ByGoal)) return inputs;
+        Setting declared = findDeclared(file, current);
+        // A new leader lacks metrics although they have not stopped.
+        boolean returns = policy.spec().rhythm().onMissing().action() == OnMissing.Action.DECLARED
+                && guardInputs.continuesTuning()
+                && guardInputs.describeWarmUp().isEmpty();
+        return (returns ? inputs.withFallback(declared) : inputs).withDeclared(declared);
+    }
+
+    private Setting findDeclared(TargetFile file, Setting current) {
+        return Setting.of(DeclaredValues.findDeclared(services.reads(), file.file(), policy.key(), current.text()));
     }
 
     /** The results of this iteration's metric queries. */
@@ -146,8 +162,19 @@ final class PolicyIteration {
     }
 
     private Optional<ManualOverride> handPin(TargetFile target, Setting current) {
+        return guardInputs.handPin(target, policy.key(), wasMoved(current));
+    }
+
+    private boolean isNewlyDeclared(TargetFile target, Setting current) {
+        return wasMoved(current)
+                && target.kind() != ReleaseKind.TUNING
+                && handPin(target, current).isEmpty();
+    }
+
+    private boolean wasMoved(Setting current) {
         String expected = at.state().expected();
-        boolean moved = !expected.isEmpty() && !expected.equals(current.text());
-        return guardInputs.handPin(target, moved && at.urgentValue().isEmpty());
+        return !expected.isEmpty()
+                && !expected.equals(current.text())
+                && at.urgentValue().isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package dev.attune.autopilot.tuning.state;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.settings.CompatibilityLevel;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -99,15 +101,17 @@ public record AppView(
         return "";
     }
 
-    /** Returns the share of the file's subscribers that have applied this release or a newer one; 1 without any. */
+    /** Returns the share of the file's subscribers that have applied this release, a newer one or that of a canary; 1 without any. */
     public double acknowledged(Coordinate file, long release) {
+        Set<Long> served = present(file).map(Pointer::served).orElse(Set.of());
         int all = unknown;
         int have = 0;
         for (InstanceRecord each : instances) {
             if (!follows(each, file)) continue;
             all++;
             InstanceRecord.State state = each.states().get(file.file());
-            if (state != null && state.applied() && state.release() >= release) have++;
+            if (state != null && state.applied() && (state.release() >= release || served.contains(state.release())))
+                have++;
         }
         return all == 0 ? 1 : (double) have / all;
     }
@@ -154,12 +158,16 @@ public record AppView(
                 + reports.get(0).effect().label() + ")";
     }
 
-    private static boolean follows(InstanceRecord instance, Coordinate file) {
+    private boolean follows(InstanceRecord instance, Coordinate file) {
         if (instance.follower()) return false;
         boolean subscribed = instance.files().isEmpty() || instance.files().contains(file.file());
-        return subscribed
-                && (instance.spec().cluster().equals(file.cluster())
-                        || instance.spec().dataCentre().equals(file.cluster())
-                        || file.cluster().equals(Coordinate.DEFAULT_CLUSTER));
+        if (!subscribed) return false;
+        for (String overlay :
+                Lookup.order(instance.spec().cluster(), instance.spec().dataCentre())) {
+            if (overlay.equals(file.cluster())) return true;
+            if (present(new Coordinate(environment, application, overlay, file.file()))
+                    .isPresent()) return false;
+        }
+        return false;
     }
 }

@@ -6,17 +6,25 @@ package dev.attune.autopilot.tuning.state;
  * @param goalLost whether the goal cannot be held
  * @param noDataSinceMillis the time of the first of the consecutive decisions without data; 0 while there is data
  * @param dataGap whether data has been missing for long enough to raise an alert
+ * @param blockedSinceMillis since when the goal is missed while the policy may not act; otherwise 0
  */
-public record PolicyHealth(boolean goalLost, long noDataSinceMillis, boolean dataGap) {
-    public static final PolicyHealth GOOD = new PolicyHealth(false, 0, false);
+public record PolicyHealth(boolean goalLost, long noDataSinceMillis, boolean dataGap, long blockedSinceMillis) {
+    public static final PolicyHealth GOOD = new PolicyHealth(false, 0, false, 0);
 
     /** The time after which missing data or a missed goal is a problem, at the default metric step. */
     public static final long PROBLEM_AFTER_MILLIS = 600_000;
 
+    /** Nothing is working towards the goal of a blocked policy, so that is a problem this many times sooner. */
+    private static final int BLOCKED_SOONER = 10;
+
     /** Returns the health after a decision. */
-    public PolicyHealth next(boolean lost, boolean noData, long nowMillis, long problemAfterMillis) {
-        if (!noData) return new PolicyHealth(lost, 0, false);
+    public PolicyHealth next(boolean lost, boolean blocked, boolean noData, long nowMillis, long problemAfterMillis) {
+        if (blocked) {
+            long start = blockedSinceMillis == 0 ? nowMillis : blockedSinceMillis;
+            return new PolicyHealth(lost || nowMillis - start >= problemAfterMillis / BLOCKED_SOONER, 0, false, start);
+        }
+        if (!noData) return new PolicyHealth(lost, 0, false, 0);
         long since = noDataSinceMillis == 0 ? nowMillis : noDataSinceMillis;
-        return new PolicyHealth(lost, since, nowMillis - since >= problemAfterMillis);
+        return new PolicyHealth(lost, since, nowMillis - since >= problemAfterMillis, 0);
     }
 }

@@ -21,6 +21,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Budgets, stops and alerts of running policies. */
 class PolicySafetyTest {
@@ -101,6 +103,62 @@ class PolicySafetyTest {
         assertThat(PolicyQueryService.fold(bed.views.decisions(TuningFixture.QUEUE, 0, 50, true)))
                 .extracting(PolicyQueryService.Folded::count)
                 .containsExactly(50);
+    }
+
+    @Test
+    void aGoalThatIsMissedWhileTheKeyIsPinned_raisesOneAlertWithTheReason() {
+        bed.holds.pin(TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.empty(), 0, "sale");
+        bed.steps(host, 15);
+        assertThat(alert("lost-goal")).isEmpty();
+
+        bed.signals.level("heap", 0.9);
+        bed.steps(host, 11);
+        KeyValue raised = alert("lost-goal").orElseThrow();
+        assertThat(raised.value().toUtf8()).contains("the policy may not act", "pinned", "sale");
+        bed.steps(host, 5);
+        assertThat(alert("lost-goal")).contains(raised);
+        assertThat(metrics()).contains("attune_tuning_policy_goal_lost" + LABELS + " 1");
+
+        bed.signals.level("heap", 0.5);
+        bed.steps(host, 5);
+        assertThat(metrics()).contains("attune_tuning_policy_goal_lost" + LABELS + " 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, soft, 'tick: 10s', true",
+        "3, soft, 'tick: 10s', false",
+        "4, hard, 'tick: 10s', false",
+        "4, soft, 'onMissing: hold', false"
+    })
+    void aLoweredLimit_returnsWhenMetricsStop(int level, String kind, String limits, boolean returns) {
+        bed.keyspace.setCompatibilityLevel(level);
+        bed.put(
+                TuningFixture.POLICIES,
+                TuningFixture.POLICY
+                        .replace("heap", "refused")
+                        .replace("hard, gain: 0.0005", kind + ", helps: lower")
+                        .replace("tick: 10s, urgentCooldown: 1m", limits));
+        bed.signals.level("refused", id -> Integer.parseInt(String.valueOf(bed.value())) / 100.0);
+        bed.steps(host, 20);
+        assertThat(bed.value()).isNotEqualTo("256");
+
+        bed.signals.silent(true);
+        bed.steps(host, 45);
+
+        assertThat("256".equals(bed.value())).isEqualTo(returns);
+        assertThat(bed.newest(TuningFixture.QUEUE).said().code()).isEqualTo("NO_DATA");
+    }
+
+    @Test
+    void instancesWithoutMetrics_countTowardsTheTotal() {
+        bed.put(TuningFixture.POLICIES, TuningFixture.POLICY + "  total: 512\n");
+        bed.steps(host, 8);
+        bed.fleet(List.of("i0", "i1", "a", "b", "c", "d", "e", "f"), () -> {});
+
+        bed.steps(host, 1);
+
+        assertThat(bed.value()).isEqualTo("64");
     }
 
     @Test

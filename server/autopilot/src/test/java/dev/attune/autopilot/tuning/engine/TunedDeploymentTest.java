@@ -23,9 +23,12 @@ import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.apply.SourceRef;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TunedDeploymentTest {
     private static final String REPOSITORY = "# sizes\nqueue:\n  size: 256\ncolor: red\n";
@@ -179,7 +182,62 @@ class TunedDeploymentTest {
     }
 
     @Test
-    void declaredValueChanges_itIsAppliedAndPinned() {
+    void declaredValueChanges_tuningGoesOnAndReturnsToIt() {
+        deploy(REPOSITORY.replace("256", "300"));
+        assertThat(fixture.value()).isEqualTo("300");
+
+        fixture.steps(host, 12);
+        assertThat(fixture.value()).isEqualTo("150");
+
+        fixture.signals.level("heap", 0.5);
+        fixture.steps(host, 100);
+        assertThat(fixture.value()).isEqualTo("300");
+    }
+
+    private PublishResult rollBack(long release) {
+        return fixture.files
+                .publisher()
+                .rollback(TuningFixture.ANA, TuningFixture.FILE, release, WriteOptions.because(""));
+    }
+
+    /** Release 1 has the declared value, and release 2 an earlier tuned one. */
+    @ParameterizedTest
+    @CsvSource({"1, 3", "1, 4", "2, 4"})
+    void rollbackOfAnotherKey_keepsTheTunedValue(long release, int level) {
+        fixture.keyspace.setCompatibilityLevel(level);
+        deploy(REPOSITORY.replace("red", "blue"));
+
+        PublishResult result = rollBack(release);
+
+        assertThat(result.release().text().toUtf8()).isEqualTo(REPOSITORY.replace("256", "150"));
+        assertThat(result.tuned()).extracting(TunedKey::declared).containsExactly("256");
+        assertThat(nextRefusal()).isNotEqualTo("PINNED");
+        assertThat(rollBack(release).created())
+                .as("a rollback of nothing but tuning")
+                .isEqualTo(level == 3);
+    }
+
+    @Test
+    void rollbackToAnotherDeclaredValue_appliesIt() {
+        deploy(REPOSITORY.replace("256", "300"));
+        fixture.steps(host, 12);
+
+        assertThat(rollBack(1).release().text().toUtf8()).isEqualTo(REPOSITORY);
+        assertThat(nextRefusal()).isNotEqualTo("PINNED");
+    }
+
+    @Test
+    void pinWithAValue_keepsItsDuration() {
+        var pin = fixture.holds.pin(
+                TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.of("99"), 7_200, "sale");
+
+        assertThat(nextRefusal()).isEqualTo("PINNED");
+        assertThat(fixture.holds.pins(TuningFixture.ANA, "prod", "orders")).containsValue(pin.hold());
+    }
+
+    @Test
+    void declaredValueChangesAtLevelThree_itIsAppliedAndPinned() {
+        fixture.keyspace.setCompatibilityLevel(3);
         deploy(REPOSITORY.replace("256", "300"));
 
         assertThat(nextRefusal()).isEqualTo("PINNED");
@@ -212,7 +270,7 @@ class TunedDeploymentTest {
                         .orElseThrow()
                         .value()
                         .toUtf8())
-                .isEqualTo("{\"keys\":{\"queue.size\":{\"declared\":\"256\",\"tuned\":[\"150\"]}}}");
+                .isEqualTo("{\"keys\":{\"queue.size\":{\"declared\":\"256\",\"since\":1,\"tuned\":[\"150\"]}}}");
     }
 
     @Test

@@ -1,0 +1,37 @@
+package dev.attune.services.files;
+
+import dev.attune.config.record.Records;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+
+/**
+ * The last value that a person set to override the tuning policies of a key. They pin the key when they find this value in the file, so a write
+ * that is refused or rolled back suspends nothing.
+ */
+public record ManualValue(String value, long timeMillis) {
+    /** How long policies leave such a value alone. */
+    public static final long PIN_MILLIS = 3_600_000;
+
+    public Operation store(Coordinate file, String key) {
+        return Operation.Put.of(storeKey(file, key), Records.write(this));
+    }
+
+    /** Returns whether a value that no policy has set suspends the policies of its key. Blocks. */
+    public static boolean suspendsTuning(
+            KeyspaceClient reads, Coordinate file, String key, String value, long nowMillis) {
+        return !reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.TUNING_CONTINUES)
+                || reads.one(storeKey(file, key), ReadLevel.STALE)
+                        .map(stored -> Records.read(stored.value(), ManualValue.class))
+                        .filter(last -> last.value.equals(value) && nowMillis - last.timeMillis < PIN_MILLIS)
+                        .isPresent();
+    }
+
+    private static Bytes storeKey(Coordinate file, String key) {
+        return SystemKeys.of("tuned/manual/" + file + "#" + key);
+    }
+}

@@ -32,7 +32,7 @@ final class Confirmation {
             if (added.isPresent() || input.elapsedMillis() < FleetRules.RECONNECTION_MILLIS) return added;
         }
         String why = "no instance of " + String.join(", ", lost)
-                + " confirmed the release; those that accepted it crashed, hung, disconnected or rejected their update";
+                + " confirmed the release; those that accepted it crashed, hung or disconnected";
         return Optional.of(Moves.back(rollout, why, input.nowMillis()));
     }
 

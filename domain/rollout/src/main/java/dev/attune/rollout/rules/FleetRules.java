@@ -47,9 +47,6 @@ public final class FleetRules {
     /** The cause with which a node abstains for a process that started with a release, or that the release does not affect. */
     public static final String NOT_SWITCHED = "it did not switch to this release while it ran";
 
-    /** Starts the cause with which a node abstains for an instance that rejects an update with this release and possibly others. */
-    public static final String REJECTS_UPDATE = "it rejects ";
-
     private static final String STOPPED = "it shut down; the rollout goes on without it";
 
     private FleetRules() {}
@@ -121,7 +118,7 @@ public final class FleetRules {
     /**
      * Returns the unconfirmed applications of a checked or restarting rollout from which no target's report is expected any more. One whose instance
      * got the release and abstains is not among them, because the result names it. A process that started with the release proves nothing:
-     * it may be the successor of one that died of it, and be about to die too. Neither does one that rejects the update with the release.
+     * it may be the successor of one that died of it, and be about to die too.
      */
     public static SortedSet<String> listLostApplications(Rollout rollout) {
         RolloutRecord record = rollout.record();
@@ -142,8 +139,7 @@ public final class FleetRules {
         for (Response each : reports.others())
             if (each.state() != Response.State.SILENT
                     && !each.state().objects()
-                    && !each.reason().equals(NOT_SWITCHED)
-                    && !each.reason().startsWith(REJECTS_UPDATE)) lost.remove(each.application());
+                    && !each.reason().equals(NOT_SWITCHED)) lost.remove(each.application());
         return lost;
     }
 

@@ -7,7 +7,6 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame.FileState;
-import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,8 +140,7 @@ public final class ReleaseEvidence {
     /** A veto names no key. In a file with imports, it may concern the write of another layer, so it does not overturn a vote. */
     private static Answer judgeVeto(Directive directive, ReleaseEffect effect, FileContent file, String reason) {
         return effect.voted() && hasImports(file)
-                ? Answer.abstain(
-                        directive, FleetRules.REJECTS_UPDATE + file.file() + " or one of its imports: " + reason)
+                ? Answer.abstain(directive, "it rejects " + file.file() + " or one of its imports: " + reason)
                 : Answer.to(directive, Answer.Kind.REJECTED, reason);
     }
 

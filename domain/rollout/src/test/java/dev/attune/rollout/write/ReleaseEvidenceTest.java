@@ -12,7 +12,6 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame.FileState;
-import dev.attune.rollout.rules.FleetRules;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -95,7 +94,7 @@ final class ReleaseEvidenceTest {
         evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, 2), createUpdate(2, 2), true));
         assertThat(evidence.answered(FAILED)).isEmpty();
         report(2, List.of(), List.of(new KeyStatus("size", KeyStatus.Effect.FAILED, KeyStatus.HELD_BACK + "invalid")));
-        assertThat(evidence.reported().get(0).findAbstention().orElseThrow()).startsWith(FleetRules.REJECTS_UPDATE);
+        assertThat(evidence.reported().get(0).findAbstention().orElseThrow()).startsWith("it rejects ");
     }
 
     @ParameterizedTest

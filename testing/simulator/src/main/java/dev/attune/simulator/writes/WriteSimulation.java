@@ -167,10 +167,36 @@ public final class WriteSimulation implements SeedRun.Course {
         return Invariant.TRUE_OUTCOME;
     }
 
+    /** A writer that got no response can still read which applications the write's rollout names as unchecked. */
+    private RecordedWrite addUnchecked(RecordedWrite write) {
+        if (write.response().outcome() != WriteResponse.Outcome.UNKNOWN) return write;
+        String reason = world.log
+                .findEnded(write.id())
+                .map(each -> each.record().reason())
+                .orElse("");
+        Set<String> named =
+                WriteResponse.parseSuccess(0, reason, SimFile.SHARED.readers()).unchecked();
+        return new RecordedWrite(
+                write.id(),
+                write.mode(),
+                write.file(),
+                write.values(),
+                write.startMillis(),
+                write.endMillis(),
+                new WriteResponse(
+                        WriteResponse.Outcome.UNKNOWN,
+                        0,
+                        0,
+                        0,
+                        named,
+                        "",
+                        write.response().text()));
+    }
+
     @Override
     public void judge() {
         List<Violation> violations = OutcomeChecker.check(new WriteHistory(
-                world.writes,
+                world.writes.stream().map(this::addUnchecked).toList(),
                 world.events,
                 SimFile.ALL.stream().map(world.log::describe).toList(),
                 processes.values().stream().map(VoterProcess::describe).toList(),

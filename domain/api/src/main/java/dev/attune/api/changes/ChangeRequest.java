@@ -31,7 +31,8 @@ public record ChangeRequest(
             @Nullable String base64,
             @JsonPropertyDescription("True to store an unmarked value in plaintext although it replaces a secret.")
                     @Nullable Boolean plaintext,
-            @JsonPropertyDescription("Makes the content that of a canary rule.") @Nullable Canary canary) {
+            @JsonPropertyDescription("Makes the content that of a canary rule.") @Nullable Canary canary,
+            @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.") @Nullable Boolean rollback) {
         /** Creates an edit that keeps secrets secret. */
         public Edit(
                 @Nullable String application,
@@ -40,7 +41,11 @@ public record ChangeRequest(
                 @Nullable Long base,
                 @Nullable String text,
                 @Nullable String base64) {
-            this(application, cluster, file, base, text, base64, null, null);
+            this(application, cluster, file, base, text, base64, null, null, null);
+        }
+
+        public Edit asRollback() {
+            return new Edit(application, cluster, file, base, text, base64, plaintext, canary, true);
         }
     }
 

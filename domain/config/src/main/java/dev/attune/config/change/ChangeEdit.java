@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param base the release that the edit is based on, or 0 for a new file; the change is refused if another is current
  * @param settings null if the settings stay as they are
  * @param canary null if the content is for all instances
+ * @param rollback whether the edit returns to an earlier state, which pipelines must then leave alone
  */
 public record ChangeEdit(
         String application,
@@ -19,7 +20,8 @@ public record ChangeEdit(
         boolean delete,
         long base,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SettingsEdit settings,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CanaryEdit canary) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CanaryEdit canary,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rollback) {
     public ChangeEdit(
             String application,
             String cluster,
@@ -27,7 +29,7 @@ public record ChangeEdit(
             boolean delete,
             long base,
             @Nullable SettingsEdit settings) {
-        this(application, cluster, file, delete, base, settings, null);
+        this(application, cluster, file, delete, base, settings, null, false);
     }
 
     public ChangeEdit(String application, String cluster, String file, boolean delete, long base) {

@@ -17,13 +17,19 @@ import java.util.stream.Stream;
  * @param before the settings that the edit was made on
  */
 public record SettingsEdit(FileSettings before, FileSettings after) {
-    /** Returns whether the edit changes who gets the file, how it is parsed or how it is validated. */
+    /** Returns whether the edit changes who gets the file, or how it is parsed, validated or protected from promotions. */
     public boolean needsApproval() {
         return before.shared() != after.shared()
                 || !before.schema().equals(after.schema())
                 || !before.format().equals(after.format())
                 || changesAlias()
-                || changesServedType();
+                || changesServedType()
+                || dropsEnvironmentKey();
+    }
+
+    /** Returns whether a promotion may overwrite keys that it had to leave alone. */
+    public boolean dropsEnvironmentKey() {
+        return !after.environmentKeys().containsAll(before.environmentKeys());
     }
 
     /** Returns whether the edit changes the additional name under which Nacos clients get the file. */

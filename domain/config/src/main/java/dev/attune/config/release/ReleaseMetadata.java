@@ -73,6 +73,12 @@ public record ReleaseMetadata(
                 author, message, timeMillis, baseRelease, rollout, ReleaseKind.TUNING, mayReadSecrets, exemptions);
     }
 
+    /** Returns a copy that marks all edits as parts of a rollback, including deletions and whole contents. */
+    public ReleaseMetadata asRollback() {
+        return new ReleaseMetadata(
+                author, message, timeMillis, baseRelease, rollout, ReleaseKind.ROLLBACK, mayReadSecrets, exemptions);
+    }
+
     public ReleaseMetadata {
         exemptions =
                 exemptions.isEmpty() ? Collections.emptySet() : Collections.unmodifiableSet(EnumSet.copyOf(exemptions));

@@ -87,6 +87,9 @@ public record CompatibilityLevel(int number) {
                 "The author of a commit or a promoted release cannot approve it, and no author can skip approved stages."),
         EXEC_SETTLES_LONGER(
                 3, "A program that attune exec has restarted must stay up for 10 or 30 seconds instead of 3."),
+        ROLLBACKS_STAY(
+                4,
+                "apply and promote refuse to undo a rollback. Approvals and freezes apply to a rollback of somebody else's change of a secret."),
         AGENTS_TAKE_TURNS(4, "From their next start, agents with --health or a preset reload one host at a time."),
         TUNING_CONTINUES(
                 4,

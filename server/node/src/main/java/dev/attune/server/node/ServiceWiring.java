@@ -13,6 +13,8 @@ import dev.attune.services.autopilot.Autopilot;
 import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.SecretRoutes;
+import dev.attune.services.changes.TimeRollbackRoutes;
+import dev.attune.services.changes.TimeRollbackService;
 import dev.attune.services.cluster.ClusterService;
 import dev.attune.services.cluster.DrainService;
 import dev.attune.services.cluster.RebalanceService;
@@ -131,6 +133,7 @@ final class ServiceWiring {
         leader.every(3600, "release-retention", retention::run);
         ChangeService changes = new ChangeService(reads, fileServices.pipeline(), rollouts.service(), audit, clock);
         new ChangeRoutes(changes).mount(table);
+        new TimeRollbackRoutes(new TimeRollbackService(reads, fileServices.pipeline(), changes, audit)).mount(table);
         new DraftRoutes(new DraftService(files)).mount(table);
         new PromotionRoutes(new PromotionService(reads, fileServices, settings, changes, secrets, audit)).mount(table);
         leader.every(1, "scheduled-releases", changes::releaseDue);

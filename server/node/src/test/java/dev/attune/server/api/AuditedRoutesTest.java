@@ -72,6 +72,8 @@ final class AuditedRoutesTest {
             Map.entry("releaseChange", "change.release"),
             Map.entry("rollOutChange", "change.release"),
             Map.entry("rollbackChange", "change.rollback"),
+            Map.entry("rollbackToTime", "change.rollback"),
+            Map.entry("submitRollbackToTime", "change.submit"),
             Map.entry("allowNotificationDestinations", "notify.allow"),
             Map.entry("disallowNotificationDestination", "notify.disallow"),
             Map.entry("putNotificationChannel", "notify.set"),

@@ -133,7 +133,8 @@ public final class ChangeJson {
                 content == null,
                 requireNonNullElse(body.base(), 0L),
                 null,
-                body.canary() == null ? null : readCanary(body.canary()));
+                body.canary() == null ? null : readCanary(body.canary()),
+                Boolean.TRUE.equals(body.rollback()));
         return new ChangeService.Text(
                 edit, requireNonNullElse(content, Bytes.EMPTY), Set.of(), Boolean.TRUE.equals(body.plaintext()));
     }

@@ -141,7 +141,8 @@ final class ChangeReleases {
 
     private ReleaseMetadata draft(Change change, String who) {
         String message = change.message() + " (change " + change.id() + ")";
-        return new ReleaseMetadata(who, message, clock.millis(), ReleaseMetadata.ANY_BASE);
+        ReleaseMetadata metadata = new ReleaseMetadata(who, message, clock.millis(), ReleaseMetadata.ANY_BASE);
+        return change.edits().stream().allMatch(ChangeEdit::rollback) ? metadata.asRollback() : metadata;
     }
 
     /** Starts the planned rollout of a change, or else that of its rollout policy. Without either, uses the default strategy of the environment. */

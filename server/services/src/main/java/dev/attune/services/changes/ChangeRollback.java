@@ -7,13 +7,13 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.StoredChanges.StoredChange;
-import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
@@ -27,8 +27,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Undoes a released change as a whole, as a new change. The instances vote on it as on any write. */
+/** Releases the rollback of several files as a new change. The instances vote on it as on any write. */
 public final class ChangeRollback {
 
     private final Transactions transactions;
@@ -53,33 +54,69 @@ public final class ChangeRollback {
         held.flow().requireReleased(held.change());
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
-        long now = audit.millis();
         List<FileEdit> items = reverse(environment, held.change());
-        Batch batch = new Batch(items, new ReleaseMetadata(who, why, now, ReleaseMetadata.ANY_BASE), Clearance.UNDO);
+        Batch batch = new Batch(
+                items,
+                new ReleaseMetadata(who, why, audit.millis(), ReleaseMetadata.ANY_BASE).asRollback(),
+                Clearance.UNDO);
+        return release(view, batch, null, undoId, held);
+    }
+
+    /**
+     * Commits a batch of rollbacks and deletions.
+     *
+     * @param strategy null for the default of the environment
+     * @param undone the change that the batch reverses; null for none
+     */
+    Result release(
+            StoreView view,
+            Batch batch,
+            @Nullable WriteStrategy strategy,
+            String undoId,
+            @Nullable StoredChange undone) {
+        List<FileEdit> items = batch.edits();
+        String environment = items.get(0).file().environment();
+        String who = batch.metadata().author();
+        String why = batch.metadata().message();
         PreparedWrite prepared;
         try {
-            prepared = pipeline.prepareDelivery(view, batch, null, undoId);
+            prepared = pipeline.prepareDelivery(view, batch, strategy, undoId);
         } catch (AttuneException e) {
-            if (e.code() == ErrorCode.CONFLICT) items.forEach(item -> requireUnmodified(view, item));
+            if (e.code() == ErrorCode.CONFLICT && undone != null) items.forEach(item -> requireUnmodified(view, item));
             throw e;
         }
         Optional<String> warning = prepared.plan().describeRollback();
         List<ChangeEdit> edits = items.stream().map(ChangeRollback::toEdit).toList();
-        Change pending = new Change(undoId, ChangeState.RELEASING, who, why, now, edits, List.of(), 0, "", List.of());
+        Change pending = new Change(
+                undoId,
+                ChangeState.RELEASING,
+                who,
+                why,
+                batch.metadata().timeMillis(),
+                edits,
+                List.of(),
+                0,
+                "",
+                List.of());
         Change undo = ChangeFlow.released(pending, ChangeReleases.toResults(prepared.writes()));
         boolean byRollout = prepared.writes().rollout() != null;
-
         List<Operation> writes = new ArrayList<>();
         writes.add(Operation.Put.of(Change.key(environment, undoId), (byRollout ? pending : undo).encode()));
         writes.add(audit.record(
-                who, "change.rollback", environment + "/" + held.change().id(), why));
+                who,
+                "change.rollback",
+                environment + "/" + (undone == null ? undoId : undone.change().id()),
+                why));
         if (!byRollout) {
-            writes.addAll(held.next(held.flow().missed(held.change(), "rolled back by change " + undoId)));
+            if (undone != null)
+                writes.addAll(undone.next(undone.flow().missed(undone.change(), "rolled back by change " + undoId)));
             writes.addAll(ChangeReleases.auditFiles(audit, who, environment, undo));
         }
-        if (prepared.committer() != null || byRollout)
-            writes.addAll(storeTexts(environment, undoId, items, prepared.plan().files()));
-        return new Result(ChangeReleases.toResult(undo, prepared.commit(view, held.unchanged(), writes)), warning);
+        if (prepared.committer() != null || byRollout) writes.addAll(storeTexts(view, environment, undoId, batch));
+        return new Result(
+                ChangeReleases.toResult(
+                        undo, prepared.commit(view, undone == null ? List.of() : undone.unchanged(), writes)),
+                warning);
     }
 
     private static void requireUnmodified(StoreView view, FileEdit item) {
@@ -97,14 +134,12 @@ public final class ChangeRollback {
     }
 
     /** If its rollout is rolled back, the change can be released again, which needs its contents. */
-    private static List<Operation> storeTexts(
-            String environment, String id, List<FileEdit> items, List<FileSnapshot> files) {
+    private List<Operation> storeTexts(StoreView view, String environment, String id, Batch batch) {
         List<Operation> writes = new ArrayList<>();
-        for (int i = 0; i < items.size(); i++)
-            if (items.get(i) instanceof FileEdit.RollBack back)
+        for (int i = 0; i < batch.edits().size(); i++)
+            if (batch.edits().get(i) instanceof FileEdit.RollBack back)
                 writes.add(Operation.Put.of(
-                        Change.textKey(environment, id, i),
-                        files.get(i).readRelease(back.release()).release().text()));
+                        Change.textKey(environment, id, i), pipeline.resolveContent(view, back, batch.metadata())));
         return writes;
     }
 
@@ -127,9 +162,16 @@ public final class ChangeRollback {
         return items;
     }
 
-    private static ChangeEdit toEdit(FileEdit item) {
+    static ChangeEdit toEdit(FileEdit item) {
         Coordinate file = item.file();
         return new ChangeEdit(
-                file.application(), file.cluster(), file.file(), item instanceof FileEdit.Delete, item.base());
+                file.application(),
+                file.cluster(),
+                file.file(),
+                item instanceof FileEdit.Delete,
+                item.base(),
+                null,
+                null,
+                true);
     }
 }

@@ -196,7 +196,7 @@ public final class ChangeService {
         return stored.listEnvironments().stream().filter(caller.rights()::sees).toList();
     }
 
-    private String generateId() {
+    String generateId() {
         byte[] unique = new byte[6];
         random.nextBytes(unique);
         return HexFormat.of().formatHex(unique);

@@ -8,14 +8,20 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.text.TextFile;
 import dev.attune.services.keyspace.StoreView;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The files of one environment in a view, and the imports between them. It reads each application's list of files once. Not thread-safe. */
@@ -53,6 +59,33 @@ public final class ImportGraph {
     /** Reads a release; empty if it has been removed. */
     public Optional<StoredRelease> readRelease(Coordinate file, long number) {
         return view.get(FileKeys.release(file, number)).map(StoredRelease::decode);
+    }
+
+    /**
+     * Returns the files of an application and all that they import, in every overlay.
+     *
+     * @param releases selects the releases of a file whose imports count
+     */
+    public Map<Coordinate, Pointer> findUsedBy(
+            String application, BiFunction<Coordinate, Pointer, Collection<Long>> releases) {
+        Map<Coordinate, Pointer> used = new LinkedHashMap<>(files(application));
+        Deque<Coordinate> open = new ArrayDeque<>(used.keySet());
+        while (!open.isEmpty()) {
+            Coordinate file = open.remove();
+            for (long number : releases.apply(file, Objects.requireNonNull(used.get(file))))
+                for (FileName name : listImports(file, number))
+                    files(name.application()).forEach((each, pointer) -> {
+                        if (each.file().equals(name.file()) && used.putIfAbsent(each, pointer) == null) open.add(each);
+                    });
+        }
+        return used;
+    }
+
+    private List<FileName> listImports(Coordinate file, long number) {
+        return readRelease(file, number)
+                .filter(each -> TextFile.shown(each.release().text()).contains("import"))
+                .map(each -> ReferenceBinder.layer(file, each).imports())
+                .orElse(List.of());
     }
 
     /** Returns one file of each application in a range of file keys. It skips the releases of each application. */

@@ -77,6 +77,22 @@ public final class Importers {
         return snapshot.readOther(below).current() > 0;
     }
 
+    /** Returns the other applications that import each of these files. */
+    public Map<Coordinate, List<String>> findApplications(List<FileSnapshot> files) {
+        files.forEach(each ->
+                wanted.add(new FileName(each.file().application(), each.file().file())));
+        Map<Coordinate, List<String>> found = new HashMap<>();
+        for (FileSnapshot each : files)
+            found.put(
+                    each.file(),
+                    find(each).stream()
+                            .map(address -> address.split("/", 3)[1])
+                            .filter(name -> !name.equals(each.file().application()))
+                            .distinct()
+                            .toList());
+        return found;
+    }
+
     /** Returns the addresses of the files that import this file. */
     Set<String> find(FileSnapshot snapshot) {
         Coordinate file = snapshot.file();

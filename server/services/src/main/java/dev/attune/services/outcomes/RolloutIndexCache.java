@@ -118,9 +118,11 @@ public final class RolloutIndexCache {
                 if (isFull()) return;
             }
             records.add(record);
+            // A restart delivers no release.
             for (FileMove move : record.plan().files())
-                byFile.computeIfAbsent(move.file(), file -> new TreeMap<>())
-                        .putIfAbsent(move.after(), new Delivery(record, move.before()));
+                if (move.before() != move.after())
+                    byFile.computeIfAbsent(move.file(), file -> new TreeMap<>())
+                            .putIfAbsent(move.after(), new Delivery(record, move.before()));
         }
     }
 }

@@ -131,7 +131,7 @@ final class BatchPlanner {
     }
 
     /** Computes the content that an edit leads to. */
-    private ResolvedEdit resolve(FileEdit edit, FileSnapshot stored) {
+    ResolvedEdit resolve(FileEdit edit, FileSnapshot stored) {
         Coordinate file = edit.file();
         if (edit instanceof FileEdit.EditKeys keys)
             return withContent(
@@ -154,7 +154,7 @@ final class BatchPlanner {
         }
         if (edit instanceof FileEdit.RollBack back) {
             if (stored.pointer().isEmpty()) throw FilePlanner.notFound(file);
-            Bytes earlier = stored.readRelease(back.release()).release().text();
+            Bytes earlier = RollbackSecrets.readTarget(stored, back).release().text();
             DeclaredValues.Tuning tuning = declared.keepInRollback(stored, back.release(), earlier);
             Bytes content = Objects.requireNonNullElse(tuning.merged(), earlier);
             return new ResolvedEdit(

@@ -156,7 +156,7 @@ final class EditValidator {
                 metadata -> PLANNER.rollback(
                         snapshot.file(),
                         snapshot.pointer().orElseThrow(),
-                        snapshot.readRelease(back.release()).withText(Objects.requireNonNull(resolved.bytes())),
+                        RollbackSecrets.readTarget(snapshot, back).withText(Objects.requireNonNull(resolved.bytes())),
                         checked,
                         metadata));
     }

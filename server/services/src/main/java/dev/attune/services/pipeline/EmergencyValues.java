@@ -5,6 +5,7 @@ import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.format.Format;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
@@ -12,6 +13,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -31,12 +33,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that emergency releases gave one file, and that its source has not had since. A pipeline must not undo them by accident. A value
- * counts only while it is current, so any other write ends its protection.
+ * The values that emergency releases and rollbacks gave one file, and that its source has not had since. A pipeline must not undo them by
+ * accident. A value counts only while it is current, so any other write ends its protection.
  *
+ * @param deleter the author of the last such write if it deleted the file; otherwise null
  * @param revision the revision of the stored record; 0 for none
  */
-public record EmergencyValues(Coordinate file, List<Entry> entries, long revision) {
+public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable String deleter, long revision) {
     private static final String FOLDER = "emergency/";
     // Beyond this, the content is protected as a whole.
     private static final int KEYS_MAX = 100;
@@ -48,47 +51,59 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, long revisio
      *
      * @param key the key, or the name of the file for its whole content
      * @param digest the SHA-256 of the stored value; empty if the release removed it
+     * @param rollback whether the write was an ordinary rollback, and no emergency
      */
-    public record Entry(String key, String digest, String author, String reason) {}
+    public record Entry(String key, String digest, String author, String reason, boolean rollback) {}
 
-    private record Stored(List<Entry> entries) {}
+    /** Rollbacks have their own list, because an earlier version would take them for emergencies. */
+    private record Stored(List<Entry> entries, @Nullable List<Entry> rollbacks, @Nullable String deleter) {
+        static Bytes encode(List<Entry> all, @Nullable String deleter) {
+            return Records.write(new Stored(
+                    all.stream().filter(each -> !each.rollback).toList(),
+                    all.stream().filter(Entry::rollback).toList(),
+                    deleter));
+        }
+    }
 
     /** Returns the files of an environment that have such values. Blocks. */
     public static Map<Coordinate, EmergencyValues> list(KeyspaceClient store, String environment, ReadLevel level) {
         Map<Coordinate, EmergencyValues> found = new HashMap<>();
         for (KeyValue each : store.range(KeyRange.prefix(SystemKeys.of(FOLDER + environment + "/")), level)) {
             EmergencyValues values = decode(each);
-            found.put(values.file, values);
+            if (!values.entries.isEmpty()) found.put(values.file, values);
         }
         return found;
     }
 
     private static EmergencyValues decode(KeyValue stored) {
         String[] path = stored.key().toUtf8().split("/", 5);
+        Stored read = Records.read(stored.value(), Stored.class);
+        List<Entry> entries = new ArrayList<>(read.entries);
+        if (read.rollbacks != null) entries.addAll(read.rollbacks);
+        String deleter = read.deleter;
+        // An earlier version has only the entry.
+        if (read.rollbacks == null)
+            for (Entry each : entries) if (each.key.equals(path[4]) && each.digest.isEmpty()) deleter = each.author;
         return new EmergencyValues(
-                new Coordinate(path[1], path[2], path[3], path[4]),
-                Records.read(stored.value(), Stored.class).entries,
-                stored.modRevision());
+                new Coordinate(path[1], path[2], path[3], path[4]), entries, deleter, stored.modRevision());
     }
 
     private static Bytes key(Coordinate file) {
         return SystemKeys.of(FOLDER + file);
     }
 
-    /** Returns who deleted a file in an emergency. The file must not exist. */
+    /** Returns who deleted a file in an emergency or a rollback. The file must not exist. */
     static Optional<String> findDeleter(FileSnapshot snapshot) {
-        return snapshot.view().get(key(snapshot.file())).stream()
-                .flatMap(stored -> decode(stored).entries.stream())
-                .filter(each -> each.key.equals(snapshot.file().file()) && each.digest.isEmpty())
-                .map(Entry::author)
-                .findFirst();
+        return snapshot.view().get(key(snapshot.file())).map(stored -> decode(stored).deleter);
     }
 
-    /** Returns the write that records the values of an emergency release, unless that changes none for all instances. */
+    /** Returns the write that records the values of an emergency release or a rollback; empty for any other edit. */
     static Optional<Operation> planRecord(Plan.PlannedEdit planned, ReleaseMetadata metadata) {
         FileEdit edit = planned.resolved().edit();
         boolean releasesCanary = edit instanceof FileEdit.ReleaseCanary;
-        if (!edit.changesValuesForAll()) return Optional.empty();
+        boolean emergency = metadata.has(Exemption.EMERGENCY);
+        boolean rollback = edit instanceof FileEdit.RollBack || metadata.kind() == ReleaseKind.ROLLBACK;
+        if (!edit.changesValuesForAll() || !(emergency || rollback)) return Optional.empty();
         FileSnapshot snapshot = planned.snapshot();
         Coordinate file = edit.file();
         Map<String, String> before =
@@ -107,8 +122,10 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, long revisio
                 .flatMap(stored -> decode(stored).entries.stream())
                 .filter(each -> isIn(each, before))
                 .collect(Collectors.toCollection(ArrayList::new));
-        changed.forEach(key -> entries.add(new Entry(key, after.getOrDefault(key, ""), metadata.author(), reason)));
-        return Optional.of(Operation.Put.of(key(file), Records.write(new Stored(entries))));
+        changed.forEach(
+                key -> entries.add(new Entry(key, after.getOrDefault(key, ""), metadata.author(), reason, !emergency)));
+        return Optional.of(
+                Operation.Put.of(key(file), Stored.encode(entries, after.isEmpty() ? metadata.author() : null)));
     }
 
     private static List<String> findChangedKeys(
@@ -141,7 +158,7 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, long revisio
     }
 
     /**
-     * Returns a warning if the next content undoes an emergency release. Fails with {@code FAILED_PRECONDITION} unless that is allowed.
+     * Returns a warning if the next content undoes a protected value. Fails with {@code FAILED_PRECONDITION} unless that is allowed.
      *
      * @param allowed the keys that the caller has decided to undo; {@code *} for all
      */
@@ -154,21 +171,26 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, long revisio
         if (undone.isEmpty()) return Optional.empty();
         List<Entry> refused = undone.stream()
                 .filter(each -> !allowed.contains("*") && !allowed.contains(each.key))
+                .filter(each -> level.enables(
+                        each.rollback
+                                ? CompatibilityLevel.Behavior.ROLLBACKS_STAY
+                                : CompatibilityLevel.Behavior.EMERGENCIES_STAY))
                 .toList();
-        if (!refused.isEmpty() && level.enables(CompatibilityLevel.Behavior.EMERGENCIES_STAY))
+        if (!refused.isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "This would undo the emergency release of " + describe(refused)
-                            + " (expected: the same value in the source, or --undo-emergency "
+                    "This would undo " + describe(refused) + " (expected: the same value in the source, or "
+                            + (refused.stream().allMatch(Entry::rollback) ? "--undo-rollback " : "--undo-emergency ")
                             + (refused.size() == 1 ? refused.get(0).key : "'*'") + ")");
-        return Optional.of("undoes the emergency release of " + describe(undone));
+        return Optional.of("undoes " + describe(undone));
     }
 
     private static String describe(List<Entry> entries) {
         Entry last = entries.get(entries.size() - 1);
-        return entries.stream().limit(NAMED_MAX).map(Entry::key).collect(Collectors.joining(", "))
+        return (entries.stream().allMatch(Entry::rollback) ? "the rollback of " : "the emergency release of ")
+                + entries.stream().limit(NAMED_MAX).map(Entry::key).collect(Collectors.joining(", "))
                 + (entries.size() > NAMED_MAX ? " and " + (entries.size() - NAMED_MAX) + " more" : "")
-                + " by " + last.author + ", \"" + last.reason + "\"";
+                + " by " + last.author + (last.reason.isEmpty() ? "" : ", \"" + last.reason + "\"");
     }
 
     /** Ends the protection of the values that the source has too. A null content means that it lacks the file. Blocks. */
@@ -182,11 +204,11 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, long revisio
         replace(store, List.of());
     }
 
-    /** Does nothing if another emergency release came first. */
+    /** Does nothing if another such write came first. */
     private void replace(KeyspaceClient store, List<Entry> open) {
-        Operation write = open.isEmpty()
+        Operation write = open.isEmpty() && deleter == null
                 ? Operation.Delete.of(key(file))
-                : Operation.Put.of(key(file), Records.write(new Stored(open)));
+                : Operation.Put.of(key(file), Stored.encode(open, deleter));
         store.run(new Operation.Txn(List.of(Compare.modRevisionIs(key(file), revision)), List.of(write), List.of()));
     }
 }

@@ -71,8 +71,16 @@ public sealed interface FileEdit {
     /** Encrypts the secrets of the current content again, with the node's first key. */
     record Reencrypt(Coordinate file) implements FileEdit {}
 
-    /** Makes a new release with the content of an earlier one. */
-    record RollBack(Coordinate file, long base, long release) implements FileEdit {
+    /**
+     * Makes a new release with the content of an earlier one.
+     *
+     * @param keepsSecrets whether the secrets that were rotated since keep their current values
+     */
+    record RollBack(Coordinate file, long base, long release, boolean keepsSecrets) implements FileEdit {
+        public RollBack(Coordinate file, long base, long release) {
+            this(file, base, release, false);
+        }
+
         @Override
         public String auditAction() {
             return "file.rollback";

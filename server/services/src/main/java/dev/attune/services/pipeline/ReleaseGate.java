@@ -11,6 +11,7 @@ import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
@@ -63,6 +64,7 @@ public final class ReleaseGate {
             if (file.direction() == Plan.Direction.FURTHER_BACK || file.direction() == Plan.Direction.OVERRULE)
                 checkOldRollback(plan.batch(), file.resolved(), file.direction() == Plan.Direction.OVERRULE)
                         .ifPresent(warnings::add);
+            if (file.direction() == Plan.Direction.UNDO) checkSecretRollback(plan.batch(), file.resolved());
             for (Plan.Exposure each : file.exposures()) {
                 try {
                     check(plan.batch(), file.resolved(), each);
@@ -95,10 +97,24 @@ public final class ReleaseGate {
         }
     }
 
+    /** The earlier secret may have leaked or expired, and its owner would need an approval to replace it again. */
+    private void checkSecretRollback(Batch batch, ResolvedEdit edit) {
+        try {
+            requireOpenEnvironment(batch, edit);
+        } catch (AttuneException e) {
+            if (level.get().enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY)
+                    && RollbackSecrets.undoesRotationByOther(
+                            edit, batch.metadata().author()))
+                throw batch.describe(
+                        edit.file(),
+                        Plan.Exposure.explain("This rollback undoes somebody else's change of a secret: ", e));
+        }
+    }
+
     private static void requireOpenEnvironment(Batch batch, ResolvedEdit edit) {
         if (batch.clearance().isApproved() || batch.metadata().has(Exemption.EMERGENCY)) return;
         edit.snapshot().environment().requireNotFrozen(batch.metadata().timeMillis());
-        requireNoApprovals(edit);
+        requireNoApprovals(batch, edit);
     }
 
     private void check(Batch batch, ResolvedEdit edit, Plan.Exposure exposure) {
@@ -117,14 +133,17 @@ public final class ReleaseGate {
         }
     }
 
-    private static void requireNoApprovals(ResolvedEdit edit) {
+    private static void requireNoApprovals(Batch batch, ResolvedEdit edit) {
         int approvals = edit.snapshot().environment().approvals();
         if (approvals > 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "environment " + edit.file().environment() + " requires a change request that is approved by "
                             + approvals + (approvals == 1 ? " person" : " people")
-                            + " other than its author. To request approval, run: " + suggestCommand(edit.edit()));
+                            + " other than its author. To request approval, run: "
+                            + (batch.metadata().kind() == ReleaseKind.ROLLBACK && batch.clearance() == Clearance.ROLLOUT
+                                    ? "the same command with --submit"
+                                    : suggestCommand(edit.edit())));
     }
 
     /** Returns the command that puts an edit into a change. It has no values, which may be secrets. */
@@ -307,8 +326,9 @@ public final class ReleaseGate {
                     failures.put(edit.file(), plan.batch().describe(edit.file(), e));
                 }
             }
-            if (metadata().has(Exemption.EMERGENCY) && !operations.isEmpty()) {
+            if (metadata().has(Exemption.EMERGENCY) && !operations.isEmpty())
                 operations.addAll(recordEmergency(metadata(), moves));
+            if (!operations.isEmpty()) {
                 plan.files().forEach(each -> EmergencyValues.planRecord(each, metadata())
                         .ifPresent(operations::add));
             }

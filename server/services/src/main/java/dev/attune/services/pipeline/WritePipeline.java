@@ -267,6 +267,21 @@ public final class WritePipeline {
         }
     }
 
+    /** Returns the content that an edit leads to, with the tuned values that it keeps; empty for a deletion. */
+    public Bytes resolveContent(StoreView view, FileEdit edit, ReleaseMetadata metadata) {
+        BatchPlanner planner =
+                new BatchPlanner(Batch.ofOne(edit, metadata, Clearance.FULL), parser, declared, validator);
+        return Objects.requireNonNullElse(
+                planner.resolve(edit, FileSnapshot.read(view, settingsCache, edit.file()))
+                        .bytes(),
+                Bytes.EMPTY);
+    }
+
+    /** Fails unless a batch is valid and passes the gate. Does not wait for other writes. */
+    public void requireAdmitted(StoreView view, Batch batch) {
+        admitWithoutWaiting(view, batch);
+    }
+
     /** Returns the rollout policy that a valid batch must follow. */
     public Optional<PolicyRollout> findPolicy(Batch batch) {
         return transactions.run(view -> admitWithoutWaiting(view, batch).findPolicy());

@@ -11,6 +11,7 @@ import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,8 +66,8 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
     }
 
     /** Returns the name of each encrypted value: its key, the text before it on its line, or the name of the file. */
-    private static Map<String, String> nameSecrets(Coordinate file, Format format, Bytes content) {
-        Map<String, String> names = new HashMap<>();
+    static Map<String, String> nameSecrets(Coordinate file, Format format, Bytes content) {
+        Map<String, String> names = new LinkedHashMap<>();
         if (!SecretSyntax.mayHaveEncrypted(content)) return names;
         ProfileKeys.read(file.file(), format, content, NodeLimits.parsing())
                 .ifPresentOrElse(

@@ -187,7 +187,7 @@ public final class Secrets {
     }
 
     /** Replaces encrypted values in the raw text, and keeps the encoding. */
-    private static Bytes rewrite(Bytes content, Function<MatchResult, String> replacement) {
+    static Bytes rewrite(Bytes content, Function<MatchResult, String> replacement) {
         if (!TextFile.shown(content).contains(ENCRYPTED_START)) return content;
         TextFile decoded = Documents.read(content);
         String text = decoded.text();

@@ -28,8 +28,12 @@ final class SettingsGate {
         boolean changesFormat =
                 snapshot.format() != wanted.formatOf(snapshot.file().file());
         boolean changesPublic = now.shared() != wanted.shared();
-        boolean affectsRelease =
-                hasContent && (dropsSchema || changesFormat || changesPublic || edit.changesServedType());
+        boolean affectsRelease = hasContent
+                && (dropsSchema
+                        || edit.dropsEnvironmentKey()
+                        || changesFormat
+                        || changesPublic
+                        || edit.changesServedType());
         // Even a file without a release can hide another file from Nacos and Apollo clients.
         boolean affectsLookup = edit.changesAlias() || (changesPublic && nameIsTaken);
         if (!affectsRelease && !affectsLookup) return;
@@ -39,7 +43,7 @@ final class SettingsGate {
                     ErrorCode.FAILED_PRECONDITION,
                     "environment " + snapshot.file().environment()
                             + " requires approvals, so only its administrators may"
-                            + " replace the schema of a file, change its format, change whether the file is public"
+                            + " replace the schema of a file, change its format, remove an environment key, change whether the file is public"
                             + " or change its tags nacos.dataId and nacos.type");
     }
 

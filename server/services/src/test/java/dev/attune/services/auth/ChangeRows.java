@@ -5,12 +5,22 @@ import dev.attune.access.Verb;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.DraftVersion;
+import dev.attune.services.changes.RollbackScope;
+import dev.attune.services.changes.TimeRollbackService;
 import java.util.List;
 import java.util.Set;
 
 /** The permissions that the methods of {@link ChangeService} require. */
 final class ChangeRows {
     private ChangeRows() {}
+
+    static void addTo(ServiceMatrix matrix, TimeRollbackService service) {
+        RollbackScope scope = new RollbackScope("prod", "orders", 1, false, false, false);
+        var options = new TimeRollbackService.Options("", "", false, null);
+        matrix.row("TimeRollbackService.preview/2", Set.of(Verb.READ), by -> service.preview(by, scope));
+        matrix.row("TimeRollbackService.release/3", Set.of(Verb.ROLLBACK), by -> service.release(by, scope, options));
+        matrix.row("TimeRollbackService.submit/4", Set.of(Verb.EDIT), by -> service.submit(by, scope, "", ""));
+    }
 
     static void addTo(ServiceMatrix matrix, ChangeService changes) {
         matrix.row("ChangeService.create/4", Set.of(Verb.EDIT), by -> changes.create(by, "prod", "", List.of()));

@@ -34,6 +34,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditLog;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.changes.TimeRollbackService;
 import dev.attune.services.cluster.ClusterOperations;
 import dev.attune.services.cluster.ClusterService;
 import dev.attune.services.cluster.DrainService;
@@ -159,6 +160,7 @@ final class ServicesTest {
                 InstanceService.class,
                 InstanceRegistry.class,
                 ChangeService.class,
+                TimeRollbackService.class,
                 ClusterService.class,
                 RestoreService.class,
                 RebalanceService.class,
@@ -234,6 +236,7 @@ final class ServicesTest {
         ChangeService changes =
                 new ChangeService(reads, files.pipeline(), rollouts.service(), audit, Clock.systemUTC());
         ChangeRows.addTo(matrix, changes);
+        ChangeRows.addTo(matrix, new TimeRollbackService(reads, files.pipeline(), changes, audit));
         matrix.row("FileService.findRejection/3", Set.of(Verb.READ), by -> files.reader()
                 .findRejection(by, FILE, 1));
         matrix.row("FileService.summarize/2", Permission.KNOWN, by -> files.reader()

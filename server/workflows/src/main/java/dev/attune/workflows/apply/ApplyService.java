@@ -129,7 +129,11 @@ public final class ApplyService {
         return new FileSource(
                 ApiValues.emptyToNull(managed.source()),
                 ApiValues.emptyToNull(managed.origin()),
-                entries.stream().map(EmergencyValues.Entry::key).distinct().toList());
+                entries.stream()
+                        .filter(each -> !each.rollback())
+                        .map(EmergencyValues.Entry::key)
+                        .distinct()
+                        .toList());
     }
 
     /** Compares files with their current releases. Writes nothing. */

@@ -80,7 +80,8 @@ public final class CanaryCommands {
                 content.text(),
                 content.base64(),
                 null,
-                canary);
+                canary,
+                null);
         ChangeSubmitter.submit(context, file.environment(), new ChangeRequest(message, List.of(edit)));
     }
 

@@ -74,6 +74,7 @@ public record ChangeEdits(ApiClient client, boolean plaintext) {
                 content.text(),
                 content.base64(),
                 plaintext ? true : null,
+                null,
                 null);
     }
 

@@ -5,6 +5,7 @@ import dev.attune.api.changes.ChangeRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.output.ApiResponse;
 
 /** Creates a change request and asks for its approval. */
 public final class ChangeSubmitter {
@@ -17,8 +18,17 @@ public final class ChangeSubmitter {
         String id = client.call(ApiRequest.json("POST", changes, request), ChangeInfo.class)
                 .body()
                 .id();
+        print(
+                context,
+                environment,
+                client.call(ApiRequest.of("POST", changes.resolve(id, "submit")), ChangeInfo.class));
+    }
+
+    /** Prints the command that takes a submitted request further. */
+    public static void print(CommandContext context, String environment, ApiResponse<ChangeInfo> submitted) {
+        String id = submitted.body().id();
         context.answer(
-                client.call(ApiRequest.of("POST", changes.resolve(id, "submit")), ChangeInfo.class),
+                submitted,
                 change -> "change " + id
                         + (change.state().equals("REVIEW")
                                 ? " needs approval: attune change approve "

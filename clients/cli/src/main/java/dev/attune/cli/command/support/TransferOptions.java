@@ -12,9 +12,10 @@ public final class TransferOptions {
     private boolean copySecrets;
 
     @Option(
-            names = "--undo-emergency",
+            names = {"--undo-emergency", "--undo-rollback"},
             paramLabel = "KEY",
-            description = "Overwrite the value that an emergency release gave this key; * for all. Repeatable.")
+            description =
+                    "Overwrite the value that an emergency release or a rollback gave this key; * for all. Repeatable.")
     private List<String> undoEmergency = new ArrayList<>();
 
     public boolean copiesSecrets() {

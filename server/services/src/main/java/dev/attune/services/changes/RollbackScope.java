@@ -1,0 +1,13 @@
+package dev.attune.services.changes;
+
+/**
+ * Selects what a rollback to a time undoes.
+ *
+ * @param application empty for the whole environment
+ * @param timeMillis epoch milliseconds; what became current at or after this time is undone
+ * @param shared whether to include files that applications outside the scope read
+ * @param secrets whether to restore secrets that were rotated
+ * @param deleteNew whether to delete files that did not exist
+ */
+public record RollbackScope(
+        String environment, String application, long timeMillis, boolean shared, boolean secrets, boolean deleteNew) {}

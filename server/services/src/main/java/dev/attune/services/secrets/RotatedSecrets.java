@@ -1,0 +1,131 @@
+package dev.attune.services.secrets;
+
+import dev.attune.config.diff.ProfileKeys;
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.format.Document;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Digests;
+import dev.attune.model.config.Release;
+import dev.attune.model.text.TextFile;
+import dev.attune.services.memory.NodeLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The secrets of a file that have replaced another value since an earlier release. Nothing is decrypted.
+ *
+ * @param kept the earlier release with the current values of these secrets. It has the whole current content if they cannot be placed
+ */
+public record RotatedSecrets(List<String> names, StoredRelease kept) {
+    public static RotatedSecrets between(Coordinate file, StoredRelease earlier, StoredRelease current) {
+        Map<String, String> then = nameSecrets(file, earlier);
+        Map<String, String> now = nameSecrets(file, current);
+        // A secret that has only moved, as in a list, is in both releases.
+        Map<String, List<String>> gone = groupByName(then, now.keySet());
+        Map<String, List<String>> fresh = groupByName(now, then.keySet());
+        if (fresh.isEmpty()) return new RotatedSecrets(List.of(), earlier);
+        Predicate<String> existed = selectNames(file, earlier);
+        Map<String, String> replacements = new HashMap<>();
+        List<String> names = new ArrayList<>();
+        Set<String> unpaired = new HashSet<>();
+        fresh.forEach((name, secrets) -> {
+            List<String> old = gone.getOrDefault(name, List.of());
+            if (old.isEmpty() && (then.containsValue(name) || !existed.test(name))) return;
+            names.add(name);
+            if (old.size() != secrets.size()) unpaired.add(name);
+            else for (int i = 0; i < old.size(); i++) replacements.put(old.get(i), secrets.get(i));
+        });
+        UnaryOperator<Bytes> rotate =
+                text -> Secrets.rewrite(text, each -> replacements.getOrDefault(each.group(), each.group()));
+        Map<String, String> bindings = new LinkedHashMap<>(earlier.bindings());
+        bindings.replaceAll((name, value) -> unpaired.remove(name)
+                ? current.bindings().getOrDefault(name, value)
+                : rotate.apply(Bytes.utf8(value)).toUtf8());
+        Optional<Bytes> content = unpaired.isEmpty()
+                ? Optional.of(earlier.release().text())
+                : copyKeys(file.file(), unpaired, current, earlier);
+        return new RotatedSecrets(
+                names,
+                content.map(text -> withValues(earlier, rotate.apply(text), bindings))
+                        .orElse(current));
+    }
+
+    private static Map<String, String> nameSecrets(Coordinate file, StoredRelease release) {
+        Map<String, String> names = SecretTransfer.nameSecrets(
+                file, release.formatOf(file.file()), release.release().text());
+        release.bindings()
+                .forEach((name, value) -> Secrets.tokens(value).forEach(secret -> names.putIfAbsent(secret, name)));
+        return names;
+    }
+
+    private static Map<String, List<String>> groupByName(Map<String, String> names, Set<String> except) {
+        Map<String, List<String>> secrets = new TreeMap<>();
+        names.forEach((secret, name) -> {
+            if (!except.contains(secret))
+                secrets.computeIfAbsent(name, absent -> new ArrayList<>()).add(secret);
+        });
+        return secrets;
+    }
+
+    /** Selects the names that have a value in a release, encrypted or not. */
+    private static Predicate<String> selectNames(Coordinate file, StoredRelease release) {
+        Bytes content = release.release().text();
+        return ProfileKeys.read(file.file(), release.formatOf(file.file()), content, NodeLimits.parsing())
+                .<Predicate<String>>map(keys -> keys::containsKey)
+                .orElseGet(() -> TextFile.shown(content)::contains)
+                .or(release.bindings()::containsKey)
+                .or(file.file()::equals);
+    }
+
+    /** Copies whole values, as for a password that used to be in plaintext. Empty if a name is no key that can be set. */
+    private static Optional<Bytes> copyKeys(String file, Set<String> names, StoredRelease from, StoredRelease to) {
+        try {
+            Document source = from.parse(file, NodeLimits.parsing());
+            Document target = to.parse(file, NodeLimits.parsing());
+            if (source.keys() == null
+                    || target.keys() == null
+                    || !KeyEdits.isAffordable(names.size(), target.bytes().size())) return Optional.empty();
+            Set<String> missing = new HashSet<>(names);
+            for (KeyOutline.Entry each : KeyOutline.of(source))
+                if (missing.remove(each.profile().isEmpty() ? each.key() : each.profile() + ":" + each.key()))
+                    target = KeyEdits.apply(
+                            target, new KeyEdit(each.key(), each.literal(), each.type(), each.profile()));
+            return missing.isEmpty() ? Optional.of(target.bytes()) : Optional.empty();
+        } catch (AttuneException e) {
+            if (e.code() == ErrorCode.OVERLOADED) throw e;
+            return Optional.empty();
+        }
+    }
+
+    private static StoredRelease withValues(StoredRelease stored, Bytes text, Map<String, String> bindings) {
+        Release old = stored.release();
+        Release release = new Release(
+                old.number(),
+                old.kind(),
+                old.author(),
+                old.message(),
+                old.timeMillis(),
+                old.revision(),
+                old.parent(),
+                Digests.sha256(text),
+                Digests.md5(text),
+                text);
+        return new StoredRelease(
+                release, bindings, stored.fixed(), stored.gray(), stored.declaredFormat(), stored.emergency());
+    }
+}

@@ -31,6 +31,8 @@ import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.bulk.BulkFileService;
 import dev.attune.workflows.catalog.CatalogService;
 import dev.attune.workflows.drafts.DraftService;
+import dev.attune.workflows.history.HistoryQuery;
+import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewService;
 import dev.attune.workflows.promotion.PromotionScope;
@@ -68,6 +70,7 @@ final class WorkflowPermissionsTest {
                 BulkFileService.class,
                 CatalogService.class,
                 DraftService.class,
+                HistoryService.class,
                 OverviewService.class,
                 PromotionService.class,
                 TimelineService.class);
@@ -106,6 +109,11 @@ final class WorkflowPermissionsTest {
                 "TimelineService.of/6",
                 Set.of(Verb.READ),
                 by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10, memory));
+        HistoryService history = new HistoryService(reads, files.pipeline().rolloutIndex());
+        matrix.row(
+                "HistoryService.list/2",
+                Set.of(Verb.READ),
+                by -> history.list(by, new HistoryQuery("prod", "orders", "", "", 0, Long.MAX_VALUE, 10)));
         matrix.row("OverviewService.of/1", Permission.KNOWN, overview::of);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());

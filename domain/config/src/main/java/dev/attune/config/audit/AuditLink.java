@@ -25,7 +25,7 @@ public record AuditLink(long number, long revision, String previous, String hash
 
     private static String hash(String previous, long number, long revision, AuditRecord record) {
         Bytes head = Bytes.utf8(previous + "\n" + number + "\n" + revision + "\n");
-        return Digests.sha256(head.concat(record.encode()));
+        return Digests.sha256(head.concat(record.withWrite(null).encode()));
     }
 
     /** Returns whether the hash matches the other fields. */

@@ -1,10 +1,12 @@
 package dev.attune.config.audit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records who changed what, and when. It is written in the same transaction as the change, so neither exists without
@@ -16,9 +18,25 @@ import dev.attune.model.kv.SystemKeys;
  * @param action the operation, for example {@code file.publish}
  * @param target the object of the operation, for example a file's address
  * @param detail a short description; never a config value
+ * @param write the files that the transaction changes; null for other records. Earlier versions ignore it, so the hash chain does not cover it
  */
-public record AuditRecord(String id, long timeMillis, String who, String action, String target, String detail) {
+public record AuditRecord(
+        String id,
+        long timeMillis,
+        String who,
+        String action,
+        String target,
+        String detail,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WriteRecord write) {
     private static final String WAITING = "audit/waiting/";
+
+    public AuditRecord(String id, long timeMillis, String who, String action, String target, String detail) {
+        this(id, timeMillis, who, action, target, detail, null);
+    }
+
+    public AuditRecord withWrite(@Nullable WriteRecord other) {
+        return new AuditRecord(id, timeMillis, who, action, target, detail, other);
+    }
 
     /** Creates a record. {@code unique} distinguishes its id from others of the same millisecond. */
     public static AuditRecord of(

@@ -56,6 +56,8 @@ import dev.attune.workflows.catalog.CatalogRoutes;
 import dev.attune.workflows.catalog.CatalogService;
 import dev.attune.workflows.drafts.DraftRoutes;
 import dev.attune.workflows.drafts.DraftService;
+import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.WriteHistoryRoutes;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewRoutes;
 import dev.attune.workflows.overview.OverviewService;
@@ -158,6 +160,7 @@ final class ServiceWiring {
                 tuning.proposals(),
                 core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);
+        new WriteHistoryRoutes(new HistoryService(reads, fileServices.pipeline().rolloutIndex())).mount(table);
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
         new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
         AuditTrail trail = new AuditTrail(reads, audit);

@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.config.audit.WriteResult;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
@@ -86,6 +87,7 @@ public final class AuditTrail {
         long headRevision = stored.map(KeyValue::modRevision).orElse(0L);
         for (int from = 0; from < waiting.size(); from += SEALED_AT_ONCE) {
             List<Operation> writes = new ArrayList<>();
+            List<AuditRecord> appended = new ArrayList<>();
             for (KeyValue each : reads.keys(
                     waiting.subList(from, Math.min(from + SEALED_AT_ONCE, waiting.size())), ReadLevel.STALE)) {
                 if (each == null) return false;
@@ -93,6 +95,7 @@ public final class AuditTrail {
                         head.hash(), head.number() + 1, each.createRevision(), AuditRecord.decode(each.value()));
                 writes.add(Operation.Put.of(link.key(), link.encode()));
                 writes.add(Operation.Delete.of(each.key()));
+                appended.add(link.record());
                 head = new AuditLink.Head(link.number(), link.hash());
             }
             writes.add(Operation.Put.of(AuditLink.Head.key(), head.encode()));
@@ -100,6 +103,7 @@ public final class AuditTrail {
             KeyspaceClient.Done done = reads.run(new Operation.Txn(List.of(same), writes, List.of()));
             if (!done.succeeded()) return false;
             headRevision = done.revision();
+            appended.forEach(WriteLog::logUnchecked);
         }
         return true;
     }
@@ -130,13 +134,14 @@ public final class AuditTrail {
         List<KeyValue> found = reads.range(AuditLink.range(last, last + 1), ReadLevel.LINEARIZABLE);
         // A corrupt chain is left unchanged for investigation.
         if (found.isEmpty()) return false;
-        String hash = AuditLink.decode(found.get(0).value()).hash();
+        AuditLink link = AuditLink.decode(found.get(0).value());
         Compare same = Compare.modRevisionIs(
                 AuditLink.Head.removedKey(),
                 removedKey.map(KeyValue::modRevision).orElse(0L));
         List<Operation> writes = List.of(
                 new Operation.Delete(AuditLink.range(from, last + 1), false),
-                Operation.Put.of(AuditLink.Head.removedKey(), new AuditLink.Head(last, hash).encode()));
+                new Operation.Delete(WriteResult.before(link.revision()), false),
+                Operation.Put.of(AuditLink.Head.removedKey(), new AuditLink.Head(last, link.hash()).encode()));
         return reads.run(new Operation.Txn(List.of(same), writes, List.of())).succeeded();
     }
 

@@ -1,11 +1,11 @@
 package dev.attune.services.delivery;
 
+import dev.attune.config.audit.WriteResult;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
@@ -20,9 +20,11 @@ import dev.attune.services.concurrent.Futures;
 import dev.attune.services.delivery.DeliveryMetrics.Outcome;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.WriteRecords;
 import dev.attune.services.rollouts.RepeatedWrites;
 import dev.attune.services.rollouts.RolloutLog;
 import dev.attune.services.rollouts.WriteRollouts;
@@ -71,7 +73,7 @@ final class CheckedWrite {
         WriteVerdict vote = poll.vote(view.revision());
         if (vote.kind() == WriteVerdict.Kind.REFUSE) {
             String reason = vote.tally().findObjection().map(this::explain).orElse(vote.reason());
-            throw refuse(planned.conditions(), reason, onRefusal.apply(reason));
+            throw refuse(planned, reason, onRefusal.apply(reason));
         }
         DeliveryStatus status = vote.tally().countAgreed() == 0
                 ? publishUnchecked(planned, vote.tally())
@@ -85,7 +87,7 @@ final class CheckedWrite {
         poll.published(revision, 0);
         FleetTally reports = poll.awaitVerdict().tally();
         if (votes.countAll() > 0) return succeed(Outcome.UNCHECKED, reports, revision);
-        parts.metrics.count(Outcome.UNCHECKED);
+        end(Outcome.UNCHECKED, "no instance was asked");
         return DeliveryStatus.NO_VOTERS.at(revision);
     }
 
@@ -108,10 +110,10 @@ final class CheckedWrite {
     }
 
     /** The audit record has the conditions of the write, so a vote on an outdated plan is repeated instead. */
-    private AttuneException refuse(List<Compare> conditions, String reason, List<Operation> notes) {
+    private AttuneException refuse(PlannedWrites planned, String reason, List<Operation> notes) {
         List<Operation> records = new ArrayList<>(notes);
         records.addAll(parts.audit.recordTargets(plan.author(), "file.refused", listFiles(), reason));
-        view.commit(conditions, records);
+        view.commit(planned.conditions(), WriteRecords.attachRefused(records, order, planned));
         end(Outcome.REFUSED, reason);
         return new AttuneException(ErrorCode.FAILED_PRECONDITION, "Nothing was published: " + reason);
     }
@@ -149,7 +151,8 @@ final class CheckedWrite {
             try {
                 switch (verdict.kind()) {
                     case RELEASE -> {
-                        if (parts.open.confirm(key, steps, revision)) return 0;
+                        WriteResult result = WriteResults.ofReleased(verdict.tally(), parts.audit.millis());
+                        if (parts.open.confirm(key, steps, revision, result)) return 0;
                     }
                     case ROLL_BACK -> parts.open.rollBack(key, verdict.reason());
                     default -> parts.open.handOver(key);

@@ -1,5 +1,6 @@
 package dev.attune.services.delivery;
 
+import dev.attune.config.audit.WriteResult;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
@@ -26,6 +27,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchSpec;
@@ -44,7 +46,7 @@ import java.util.function.BiFunction;
  * write/ENV/NUMBER} that says how to undo it. Only the writer's node confirms it or rolls it back. Anybody can hand it over to a rollout.
  * Thread-safe; blocks.
  */
-final class OpenWrites {
+public final class OpenWrites {
     // After this time, the writer's node has probably failed.
     private static final long ABANDONED_MILLIS = WriteTimeouts.RESPONSE_MILLIS + 2_000;
     private static final long WATCH_MILLIS = 5_000;
@@ -60,6 +62,11 @@ final class OpenWrites {
         this.store = store;
         this.transactions = new Transactions(store);
         this.rollouts = rollouts;
+    }
+
+    /** Returns the keys of an environment's open writes. Each was created at the revision of its write. */
+    public static KeyRange toRange(String environment) {
+        return KeyRange.prefix(SystemKeys.of(ROOT + environment + "/"));
     }
 
     static Bytes toKey(String environment, long number) {
@@ -96,9 +103,11 @@ final class OpenWrites {
     }
 
     /** Makes the success of a write final. Returns false if its record was gone. While that exists, nobody else moves its pointers. */
-    boolean confirm(Bytes key, Steps steps, long openedRevision) {
-        return store.runWithoutListLimit(new Operation.Txn(
-                        List.of(Compare.modRevisionIs(key, openedRevision)), steps.closing, List.of()))
+    boolean confirm(Bytes key, Steps steps, long openedRevision, WriteResult result) {
+        List<Operation> writes = new ArrayList<>(steps.closing);
+        writes.add(result.store(openedRevision));
+        return store.runWithoutListLimit(
+                        new Operation.Txn(List.of(Compare.modRevisionIs(key, openedRevision)), writes, List.of()))
                 .succeeded();
     }
 
@@ -121,6 +130,7 @@ final class OpenWrites {
             conditions.add(Compare.modRevisionIs(key, stored.modRevision()));
             List<Operation> writes = new ArrayList<>(part.writes());
             writes.add(Operation.Delete.of(key));
+            WriteResults.planTakeover(part.writes(), stored.createRevision()).ifPresent(writes::add);
             // A reached list limit must not prevent a write from being resolved.
             if (!store.runWithoutListLimit(new Operation.Txn(conditions, writes, List.of()))
                     .succeeded()) throw view.outdated();
@@ -146,7 +156,7 @@ final class OpenWrites {
     /** Returns the record of an open write to one of these files by a node without {@code WRITE_LOCKS}. */
     static Optional<Bytes> findWithoutLock(StoreView view, List<Coordinate> files) {
         Set<Coordinate> wanted = Set.copyOf(files);
-        return view.range(KeyRange.prefix(SystemKeys.of(ROOT + files.get(0).environment() + "/"))).stream()
+        return view.range(toRange(files.get(0).environment())).stream()
                 .filter(each -> decode(each).files().stream().anyMatch(move -> wanted.contains(move.file())))
                 .map(KeyValue::key)
                 .findFirst();

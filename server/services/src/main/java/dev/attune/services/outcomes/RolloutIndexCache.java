@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,11 @@ public final class RolloutIndexCache {
     /** Returns the file's rollouts by the release that each one delivers. */
     Map<Long, Delivery> find(Coordinate file, ReadLevel level) {
         return read(file.environment(), level, false).byFile.getOrDefault(file, Map.of());
+    }
+
+    /** Returns the rollout that delivered a release, if it is retained. */
+    public Optional<RolloutRecord> findDelivering(Coordinate file, long release, ReadLevel level) {
+        return Optional.ofNullable(find(file, level).get(release)).map(Delivery::rollout);
     }
 
     /** Returns the rollouts of an environment, newest first. */

@@ -46,8 +46,13 @@ public record PreparedWrite(
             List<Compare> ownConditions,
             List<Operation> ownOperations,
             Function<String, List<Operation>> onRefusal) {
-        PlannedWrites all = writes.with(ownConditions, ownOperations);
+        PlannedWrites all = complete(ownConditions, ownOperations);
         if (committer != null) return committer.commit(all, onRefusal);
         return statusWithoutVote.at(view.commit(all.conditions(), all.operations()));
+    }
+
+    /** Returns the writes together with the caller's, one of whose audit records gets the record of the write. */
+    PlannedWrites complete(List<Compare> ownConditions, List<Operation> ownOperations) {
+        return writes.with(ownConditions, WriteRecords.attach(ownOperations, this));
     }
 }

@@ -120,7 +120,7 @@ public final class WritePipeline {
             PreparedWrite prepared, List<Operation> records, Function<DeliveryStatus, PublishResult> result) {
         /** Only for a write that involves no instance. */
         Transactions.Commit<PublishResult> toCommit() {
-            PlannedWrites all = prepared.writes().with(List.of(), records);
+            PlannedWrites all = prepared.complete(List.of(), records);
             return new Transactions.Commit<>(
                     all.conditions(),
                     all.operations(),

@@ -19,6 +19,7 @@ import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.WriteRecords;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ public final class RestartService {
             List<Operation> writes = new ArrayList<>(counter.store(record));
             writes.add(audit.record(
                     caller.name(), "rollout.restart", environment + "/rollout " + record.number(), message));
-            view.commit(List.of(counter.unchanged()), writes);
+            view.commit(List.of(counter.unchanged()), WriteRecords.attachRollout(writes, record, List.of()));
             return record;
         });
     }

@@ -2,29 +2,24 @@ package dev.attune.services.rollouts;
 
 import dev.attune.rollout.coordinate.InstanceChange;
 import dev.attune.rollout.coordinate.Transition;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.RolloutReasons;
-import java.util.stream.Collectors;
+import dev.attune.services.audit.WriteLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs the steps of rollouts, and the outcomes of writes. A leader may see only some of them, so each line says who changed what. */
 public final class RolloutLog {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutLog.class);
-    private static final int FILES_MAX = 5;
 
     private RolloutLog() {}
 
     /** Logs what became of an ordinary write. */
     public static void logWrite(String outcome, RolloutPlan plan, String reason) {
-        LOG.info(
-                "event=write-{} author={} files={} reason=\"{}\"",
-                outcome,
-                plan.author(),
-                nameFiles(plan),
-                reason.replace('"', '\'').replaceAll("\\p{Cntrl}", " "));
+        WriteLog.log(outcome, plan.author(), nameFiles(plan), reason);
     }
 
     /** Logs the outcome of the write that a rollout has delivered, whether the coordinator or an urgent write has ended it. */
@@ -70,10 +65,6 @@ public final class RolloutLog {
     }
 
     private static String nameFiles(RolloutPlan plan) {
-        String first = plan.files().stream()
-                .limit(FILES_MAX)
-                .map(each -> each.file().toString())
-                .collect(Collectors.joining(","));
-        return plan.files().size() > FILES_MAX ? first + ",..." : first;
+        return WriteLog.nameFiles(plan.files().stream().map(FileMove::file));
     }
 }

@@ -49,6 +49,7 @@ import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.pipeline.WriteRecords;
 import dev.attune.services.policies.PolicyRollout;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -297,7 +298,8 @@ public final class RolloutOperations {
                 environment + "/rollout " + record.number(),
                 record.plan().message()));
         writes.addAll(audit.recordFiles(record.plan().author(), record, "started"));
-        return new Operation.Txn(List.copyOf(compares), writes, List.of());
+        return new Operation.Txn(
+                List.copyOf(compares), WriteRecords.attachRollout(writes, record, planned.moves()), List.of());
     }
 
     /** Returns a rollout with its targets. Fails with {@code NOT_FOUND}. */

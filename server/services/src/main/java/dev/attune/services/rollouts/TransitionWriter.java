@@ -29,10 +29,12 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.rules.FleetTally;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.outcomes.RolloutScanner;
+import dev.attune.services.outcomes.WriteResults;
 import dev.attune.store.StagedTxn;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -147,6 +149,8 @@ final class TransitionWriter {
         // An ordinary write has recorded its file, but a change has not.
         if (next.phase().isEnd() && !(isRoutine(next) && next.plan().change().isEmpty()))
             records.addAll(audit.recordFiles(next.plan().author(), next, describeMove(rollout.record(), next)));
+        if (next.phase().isEnd())
+            WriteResults.planEnd(reads, next, FleetTally.of(rollout)).ifPresent(records::add);
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);

@@ -21,6 +21,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
 import java.util.ArrayList;
@@ -101,7 +102,9 @@ final class WriteEnding {
         List<Transition.Part> parts = new ArrayList<>();
         parts.add(new Transition.Part(
                 List.of(Compare.modRevisionIs(key, stored.modRevision())),
-                List.of(Operation.Put.of(key, RolloutRecordCodec.encode(ended.toHistory())))));
+                List.of(
+                        Operation.Put.of(key, RolloutRecordCodec.encode(ended.toHistory())),
+                        WriteResults.of(ended, WriteResults.NO_REPORTS).store(stored.createRevision()))));
         Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
         writes.moves().forEach(each -> urgent.put(each.file(), each));
         for (FileMove each : running.plan().files()) {

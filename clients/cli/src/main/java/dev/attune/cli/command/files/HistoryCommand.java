@@ -2,52 +2,133 @@ package dev.attune.cli.command.files;
 
 import dev.attune.api.files.ReleaseInfo;
 import dev.attune.api.files.ReleaseList;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
-import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.PastTime;
 import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
+import dev.attune.model.config.Names;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The command {@code attune history}. */
-@Command(description = "List the releases of a file, newest first.")
+@Command(
+        description = {
+            "Show what changed in an environment or an application, or list the releases of a file.",
+            "Each write is shown with its time, author, changed keys and outcome, newest first. An application's history includes the files that it imports."
+        })
 public final class HistoryCommand extends BaseCommand {
-    @Mixin
-    FileArgument argument = new FileArgument();
+    private static final int LIMIT = 20;
+    private static final int PAGE = 200;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "ENV[/APP[[/OVERLAY]/FILE]]",
+            description = "An environment, an application or a file, for example prod/orders.")
+    String address = "";
+
+    @Option(
+            names = {"--overlay", "--cluster"},
+            paramLabel = "NAME",
+            description = "The overlay of the file whose releases are listed (default: default).")
+    @Nullable String cluster;
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Show all writes since this time: " + PastTime.EXAMPLES + ".")
+    @Nullable String since;
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "Show only the writes of this key and the keys below it, for example flags.checkout.")
+    String key = "";
 
     @Option(
             names = "--limit",
             paramLabel = "N",
-            defaultValue = "20",
-            description = "Number of releases to show, at most 100 (default: ${DEFAULT-VALUE}).")
-    int limit = 20;
+            description = "Number of writes to show, or of releases up to 100 (default: 20, or all with --since).")
+    @Nullable Integer limit;
 
     @Override
     public Integer call() {
-        context.answer(new FileApi(context.client()).history(argument.file(), limit), history -> {
-            var table = Table.of("RELEASE", "STATE", "KIND", "REVISION", "AUTHOR", "TIME", "SHA-256", "MESSAGE");
-            for (ReleaseList.Entry entry : history.releases()) {
-                ReleaseInfo release = entry.info();
-                table.row(
-                        release.release(),
-                        state(entry, history.current()),
-                        Boolean.TRUE.equals(entry.emergency())
-                                ? "emergency"
-                                : release.kind().toLowerCase(Locale.ROOT),
-                        release.revision(),
-                        release.author(),
-                        TimeFormatter.show(release.time()),
-                        release.sha256()
-                                .substring(0, Math.min(12, release.sha256().length())),
-                        release.message());
-            }
-            return context.show(table);
-        });
+        String[] names = address.split("/", 3);
+        if (names.length == 3 && since == null && key.isEmpty()) return listReleases();
+        if (cluster != null)
+            throw new IllegalArgumentException(
+                    "--overlay applies only to the releases of a file. Writes are shown for all overlays.");
+        if (limit != null && limit < 1) throw new IllegalArgumentException("--limit: " + limit + " (expected: >= 1)");
+        PastTime start = since == null ? null : PastTime.parse("--since", since);
+        ApiPath path = ApiPath.environment(Names.require("environment", names[0]))
+                .resolve("history")
+                .queryUnlessEmpty("app", names.length > 1 ? names[1] : "")
+                .query(
+                        "file",
+                        names.length == 3 ? FileAddress.parse(address, null).file() : null)
+                .queryUnlessEmpty("key", key)
+                .query("since", start == null ? null : start.instant());
+        HistoryPage history =
+                readWrites(path, Objects.requireNonNullElse(limit, start == null ? LIMIT : Integer.MAX_VALUE));
+        if (history.writes().isEmpty()) context.markNothingFound();
+        String period = start == null ? " (times in " + ZoneId.systemDefault() + ")" : " since " + start.describe();
+        context.answer(CliJson.tree(history), () -> HistoryText.format(address + period, history));
+        HistoryText.listGaps(history).forEach(context.terminal()::say);
+        return 0;
+    }
+
+    private HistoryPage readWrites(ApiPath path, int wanted) {
+        ApiClient client = context.client();
+        List<HistoryPage.Write> writes = new ArrayList<>();
+        Long before = null;
+        HistoryPage page;
+        do {
+            page = client.get(path.query("before", before).query("limit", PAGE), HistoryPage.class)
+                    .body();
+            writes.addAll(page.writes());
+            before = page.before();
+        } while (before != null && writes.size() <= wanted);
+        if (writes.size() <= wanted) return new HistoryPage(writes, null, page.retainedSince(), page.unreadable());
+        return new HistoryPage(writes.subList(0, wanted), writes.get(wanted - 1).revision(), null, page.unreadable());
+    }
+
+    private int listReleases() {
+        context.answer(
+                new FileApi(context.client())
+                        .history(FileAddress.parse(address, cluster), Objects.requireNonNullElse(limit, LIMIT)),
+                history -> {
+                    var table =
+                            Table.of("RELEASE", "STATE", "KIND", "REVISION", "AUTHOR", "TIME", "SHA-256", "MESSAGE");
+                    for (ReleaseList.Entry entry : history.releases()) {
+                        ReleaseInfo release = entry.info();
+                        table.row(
+                                release.release(),
+                                state(entry, history.current()),
+                                Boolean.TRUE.equals(entry.emergency())
+                                        ? "emergency"
+                                        : release.kind().toLowerCase(Locale.ROOT),
+                                release.revision(),
+                                release.author(),
+                                TimeFormatter.show(release.time()),
+                                release.sha256()
+                                        .substring(
+                                                0, Math.min(12, release.sha256().length())),
+                                release.message());
+                    }
+                    return context.show(table);
+                });
         return 0;
     }
 

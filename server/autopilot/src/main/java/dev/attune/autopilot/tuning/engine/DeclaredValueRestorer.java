@@ -135,8 +135,6 @@ final class DeclaredValueRestorer {
                 .when(leadership.fence())
                 .when(snapshot.unchanged(TuneKeys.state(id)))
                 .when(snapshot.requireNoNewOverride(id, change.key()))
-                .when(plan.conditions())
-                .write(plan.operations())
                 .write(DeclaredValues.planChange(
                         services.reads(),
                         file,
@@ -154,7 +152,7 @@ final class DeclaredValueRestorer {
                                 .verifying(null)
                                 .asking(null)
                                 .encode());
-        if (!services.reads().run(transaction.txn()).succeeded()) return false;
+        if (!services.reads().run(transaction.release(plan).txn()).succeeded()) return false;
         LOG.info(
                 "event=tuned-value-restored policy={} key={} from={} to={}",
                 id,

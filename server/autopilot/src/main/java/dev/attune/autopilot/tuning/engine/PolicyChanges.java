@@ -135,12 +135,11 @@ public final class PolicyChanges {
         Operation declared = rememberDeclared(change, List.of(change.to()));
         DecisionEntry.Effect effect =
                 new DecisionEntry.Effect(plan.moves().get(0).after(), 0);
-        TransactionBuilder transaction = begin(change, next.expecting(change.to()))
-                .when(plan.conditions())
-                .write(plan.operations())
-                .write(declared);
+        TransactionBuilder transaction =
+                begin(change, next.expecting(change.to())).write(declared);
+
         record.add(transaction, effect);
-        run(transaction);
+        run(transaction.release(plan));
         return logChange(change, effect);
     }
 

@@ -3,6 +3,8 @@ package dev.attune.autopilot.tuning.state;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.WriteRecords;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,6 +36,13 @@ public final class TransactionBuilder {
     public TransactionBuilder write(List<Operation> more) {
         writes.addAll(more);
         return this;
+    }
+
+    /** Adds a release and its record. Call this after the audit record was added. */
+    public TransactionBuilder release(PlannedWrites plan) {
+        List<Operation> own = List.copyOf(WriteRecords.attachImmediate(writes, plan));
+        writes.clear();
+        return when(plan.conditions()).write(plan.operations()).write(own);
     }
 
     public List<Compare> compares() {

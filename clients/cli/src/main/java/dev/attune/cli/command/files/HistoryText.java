@@ -1,0 +1,110 @@
+package dev.attune.cli.command.files;
+
+import dev.attune.api.ApiValues;
+import dev.attune.api.files.DiffResponse;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.output.SafeText;
+import dev.attune.config.record.Excerpts;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the writes of a history for people. */
+final class HistoryText {
+    private static final int KEYS_MAX = 10;
+    private static final int VALUE_LENGTH_MAX = 100;
+
+    private HistoryText() {}
+
+    static String format(String subject, HistoryPage history) {
+        List<String> lines = new ArrayList<>();
+        lines.add((history.writes().isEmpty() ? "No changes in " : "Changes in ") + subject);
+        for (HistoryPage.Write each : history.writes()) {
+            lines.add("");
+            lines.addAll(describe(each));
+        }
+        return lines.stream().map(SafeText::line).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns a note for each part of the history that is not shown. */
+    static List<String> listGaps(HistoryPage history) {
+        List<String> notes = new ArrayList<>();
+        if (history.before() != null) notes.add("Older writes are not shown. Use --since or a higher --limit.");
+        if (history.retainedSince() != null)
+            notes.add("warning: writes before " + TimeFormatter.show(history.retainedSince())
+                    + " are missing, because the audit log no longer has their records.");
+        if (history.unreadable() != null)
+            notes.add("warning: writes of these imported files are missing, because you may not read them: "
+                    + String.join(", ", history.unreadable()));
+        return notes;
+    }
+
+    private static List<String> describe(HistoryPage.Write write) {
+        HistoryPage.Result result = write.result();
+        List<String> lines = new ArrayList<>();
+        lines.add(TimeFormatter.show(write.time()) + "  " + result.outcome().replace('-', ' ') + "  " + write.author()
+                + describeOrigin(write)
+                + write.message().lines().findFirst().map(first -> ": " + first).orElse(""));
+        for (HistoryPage.File file : write.files()) {
+            lines.add("  " + describe(file));
+            List<DiffResponse.Key> keys = ApiValues.orEmpty(file.keys());
+            keys.stream().limit(KEYS_MAX).forEach(each -> lines.add("    " + describe(each)));
+            int more = keys.size() + Objects.requireNonNullElse(file.moreKeys(), 0) - KEYS_MAX;
+            if (more > 0) lines.add("    and " + more + " more");
+            if (file.keys() == null) lines.add("    (the changed keys are not known)");
+        }
+        if (write.moreFiles() != null) lines.add("  and " + write.moreFiles() + " more");
+        if (result.importers() != null) lines.add("  imported by " + String.join(", ", result.importers()));
+        if (result.delivery() != null) lines.add("  " + result.delivery());
+        if (result.reason() != null) lines.add("  " + result.reason());
+        return lines;
+    }
+
+    private static String describeOrigin(HistoryPage.Write write) {
+        HistoryPage.Origin origin = write.origin();
+        List<String> parts = new ArrayList<>();
+        if (origin.emergency() != null) parts.add("emergency");
+        if (origin.change() != null) parts.add("change " + origin.change());
+        if (origin.approvers() != null) parts.add("approved by " + String.join(" and ", origin.approvers()));
+        if (origin.releasedBy() != null) parts.add("released by " + origin.releasedBy());
+        String ended = write.result().ended();
+        if (origin.since() != null) parts.add(origin.steps() + " steps since " + TimeFormatter.show(origin.since()));
+        else if (origin.rollout() != null)
+            parts.add("rollout " + origin.rollout() + (ended == null ? "" : " until " + TimeFormatter.show(ended)));
+        return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
+    }
+
+    private static String describe(HistoryPage.File file) {
+        boolean plain = file.cluster().equals(Coordinate.DEFAULT_CLUSTER) && !Names.hasFolder(file.file());
+        String name = file.application() + "/" + (plain ? "" : file.cluster() + "/") + file.file();
+        String release = name + (file.release() == null ? "" : " release " + file.release());
+        String rule = "canary rule " + file.rule();
+        return switch (file.action()) {
+            case "release" -> release;
+            case "restart" -> "restart of " + file.application();
+            case "delete" -> name + " (deletion)";
+            case "canary-set" -> release + " (only for " + rule + ")";
+            case "canary-change" -> release + " (other instances for " + rule + ")";
+            case "canary-drop" -> name + " (" + rule + " dropped)";
+            case "canary-release" -> release + " (from " + rule + ")";
+            default -> release + " (" + file.action() + ")";
+        };
+    }
+
+    private static String describe(DiffResponse.Key key) {
+        String name = key.key() + (key.profile() == null ? "" : " [" + key.profile() + "]");
+        return key.before() == null && key.after() == null
+                ? name
+                : name + ": " + show(key.before()) + " -> " + show(key.after());
+    }
+
+    private static String show(@Nullable String value) {
+        if (value == null) return "(none)";
+        return value.isEmpty() ? "\"\"" : Excerpts.truncate(value, VALUE_LENGTH_MAX);
+    }
+}

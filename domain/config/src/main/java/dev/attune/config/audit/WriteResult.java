@@ -1,0 +1,62 @@
+package dev.attune.config.audit;
+
+import dev.attune.config.record.Digits;
+import dev.attune.config.record.Records;
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The outcome of a write that was open after its commit. Audit records never change, so this is stored next to them, under the revision of that
+ * commit, and is removed with them. Its size does not depend on the number of instances.
+ *
+ * @param timeMillis when the outcome was decided, in epoch milliseconds
+ * @param rollout the rollout that decides it; 0 for none. If that is in progress, the final result goes under the revision that stored this one
+ * @param reason why it failed, or a warning; empty for none
+ * @param delivery how many instances applied it, on which a key is not in effect, and which did not respond; empty if unknown
+ * @param applications the applications whose instances it affected, also through imports
+ */
+public record WriteResult(
+        Outcome outcome, long timeMillis, long rollout, String reason, String delivery, List<String> applications) {
+    private static final String FOLDER = "audit/result/";
+
+    /** The outcomes of a write. The names are stored. */
+    public enum Outcome {
+        IN_PROGRESS,
+        RELEASED,
+        /** No instance used it. */
+        REFUSED,
+        ROLLED_BACK;
+
+        /** Returns the name in the API. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Returns a result of which only the outcome and its reason are known. */
+    public static WriteResult of(Outcome outcome, String reason) {
+        return new WriteResult(outcome, 0, 0, reason, "", List.of());
+    }
+
+    public static Bytes key(long revision) {
+        return SystemKeys.of(FOLDER + Digits.padded(revision, 19));
+    }
+
+    /** Returns the key range of the results of all writes before a revision. */
+    public static KeyRange before(long revision) {
+        return new KeyRange(key(0), key(revision));
+    }
+
+    /** Returns the operation that stores this result for the write of a revision. */
+    public Operation store(long revision) {
+        return Operation.Put.of(key(revision), Records.write(this));
+    }
+
+    public static WriteResult decode(Bytes stored) {
+        return Records.read(stored, WriteResult.class);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.attune.services.audit;
+
+import dev.attune.config.audit.AuditLink;
+import dev.attune.config.audit.AuditRecord;
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.services.keyspace.StoreView;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Reads the audit log backwards, one transaction at a time, including the records that are not in the chain yet. It writes nothing and checks no
+ * permissions. Not thread-safe; blocks.
+ */
+public final class AuditScanner {
+    private static final int BATCH = 100;
+    // A record is dated before its transaction commits, and by the clock of any node.
+    private static final long DISORDER_MILLIS = 300_000;
+
+    private final StoreView view;
+    private final long beforeRevision;
+    private final long sinceMillis;
+    private final String text;
+    private final long first;
+    private final NavigableMap<Long, List<AuditRecord>> pending = new TreeMap<>();
+    private long end;
+    private long oldestRevision = Long.MAX_VALUE;
+    private long oldestMillis;
+    private int scanned;
+    private boolean passedStart;
+
+    /** The matching audit records of one transaction, in the order of their creation. */
+    public record Commit(long revision, List<AuditRecord> records) {}
+
+    /**
+     * @param sinceMillis the scan ends soon after it has passed this time
+     * @param text only records that contain this ASCII text are decoded
+     */
+    public AuditScanner(StoreView view, long beforeRevision, long sinceMillis, String text) {
+        this.view = view;
+        this.beforeRevision = beforeRevision;
+        this.sinceMillis = sinceMillis;
+        this.text = text;
+        this.first = readNumber(AuditLink.Head.removedKey()) + 1;
+        long last = readNumber(AuditLink.Head.key());
+        this.end = beforeRevision > view.revision() ? last + 1 : findEnd(last + 1);
+        for (KeyValue each : view.range(AuditRecord.waiting()))
+            if (matches(each)) add(each.createRevision(), AuditRecord.decode(each.value()));
+    }
+
+    private long readNumber(Bytes key) {
+        return view.get(key)
+                .map(each -> AuditLink.Head.decode(each.value()).number())
+                .orElse(0L);
+    }
+
+    /** Returns the number of the first link that is not before the revision. */
+    private long findEnd(long max) {
+        long low = first;
+        long high = max;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (view.range(AuditLink.range(middle, middle + 1)).stream()
+                    .allMatch(each -> AuditLink.decode(each.value()).revision() < beforeRevision)) low = middle + 1;
+            else high = middle;
+        }
+        return low;
+    }
+
+    /** Returns the next older transaction; empty at the end, or once this many records have been scanned in all. */
+    public Optional<Commit> next(int scannedMax) {
+        while (hasOlderLinks() && (pending.isEmpty() || pending.lastKey() <= oldestRevision)) {
+            if (scanned >= scannedMax) return Optional.empty();
+            readBatch();
+        }
+        return Optional.ofNullable(pending.pollLastEntry())
+                .map(newest -> new Commit(
+                        newest.getKey(),
+                        newest.getValue().stream()
+                                .sorted(Comparator.comparing(AuditRecord::id))
+                                .toList()));
+    }
+
+    /** Returns the revision before which another scan continues this one; 0 at the end. */
+    public long findContinuation() {
+        long unread = hasOlderLinks() ? oldestRevision + 1 : 0;
+        return pending.isEmpty() ? unread : Math.max(unread, pending.lastKey() + 1);
+    }
+
+    /** Returns the time of the oldest record if the scan has reached it, and retention has removed wanted ones; otherwise 0. */
+    public long findRetentionLimit() {
+        return first > 1 && end <= first && oldestMillis > sinceMillis ? oldestMillis : 0;
+    }
+
+    private boolean hasOlderLinks() {
+        return end > first && !passedStart;
+    }
+
+    private void readBatch() {
+        long from = Math.max(first, end - BATCH);
+        List<KeyValue> links = view.range(AuditLink.range(from, end));
+        end = from;
+        if (links.isEmpty()) return;
+        scanned += links.size();
+        for (KeyValue each : links) {
+            if (!matches(each)) continue;
+            AuditLink link = AuditLink.decode(each.value());
+            add(link.revision(), link.record());
+        }
+        AuditLink oldest = AuditLink.decode(links.get(0).value());
+        oldestRevision = oldest.revision();
+        oldestMillis = oldest.record().timeMillis();
+        passedStart = oldestMillis < sinceMillis - DISORDER_MILLIS;
+    }
+
+    private boolean matches(KeyValue stored) {
+        return new String(stored.value().unsafeArray(), StandardCharsets.ISO_8859_1).contains(text);
+    }
+
+    private void add(long revision, AuditRecord record) {
+        if (revision < beforeRevision)
+            pending.computeIfAbsent(revision, absent -> new ArrayList<>()).add(record);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.attune.services.audit;
+
+import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.WriteRecord;
+import dev.attune.model.config.Coordinate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs one line for the outcome of each write. */
+public final class WriteLog {
+    private static final Logger LOG = LoggerFactory.getLogger(WriteLog.class);
+    private static final int FILES_MAX = 5;
+
+    private WriteLog() {}
+
+    public static void log(String outcome, String author, String files, String reason) {
+        LOG.info(
+                "event=write-{} author={} files={} reason=\"{}\"",
+                outcome,
+                author,
+                files,
+                reason.replace('"', '\'').replaceAll("\\p{Cntrl}", " "));
+    }
+
+    /** Logs a write that asked no instance. This happens when its record is appended to the chain, so that the writer does not wait for the log. */
+    static void logUnchecked(AuditRecord record) {
+        WriteRecord write = record.write();
+        if (write == null || write.awaited()) return;
+        List<WriteRecord.Edit> files = write.files();
+        // Policies log their own steps.
+        if (files != null && files.stream().allMatch(each -> each.action() == WriteRecord.Action.TUNING)) return;
+        log(
+                "unchecked",
+                record.who(),
+                files == null
+                        ? write.environment() + "/..."
+                        : nameFiles(files.stream().map(WriteRecord.Edit::file)),
+                "no instance was asked");
+    }
+
+    /** Returns the first few addresses. */
+    public static String nameFiles(Stream<Coordinate> files) {
+        List<String> names =
+                files.limit(FILES_MAX + 1).map(Coordinate::toString).toList();
+        return names.size() > FILES_MAX
+                ? String.join(",", names.subList(0, FILES_MAX)) + ",..."
+                : String.join(",", names);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.attune.services.outcomes;
+
+import dev.attune.config.audit.WriteResult;
+import dev.attune.config.audit.WriteResult.Outcome;
+import dev.attune.config.record.Excerpts;
+import dev.attune.model.kv.Operation;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.RolloutReasons;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/** Creates the {@link WriteResult} of a checked write or a rollout. */
+public final class WriteResults {
+    /** The reports of a write for which none are known. */
+    public static final FleetTally NO_REPORTS = FleetTally.of(List.of());
+
+    private static final int APPLICATIONS_MAX = 50;
+    private static final int DELIVERY_LENGTH_MAX = 1_000;
+
+    private WriteResults() {}
+
+    /** Returns the result of a checked write that its instances have confirmed. */
+    public static WriteResult ofReleased(FleetTally reports, long nowMillis) {
+        return new WriteResult(Outcome.RELEASED, nowMillis, 0, "", describe(reports), listApplications(reports));
+    }
+
+    /** Returns the result of a rollout in its present phase. */
+    public static WriteResult of(RolloutRecord rollout, FleetTally reports) {
+        Outcome outcome =
+                switch (rollout.phase()) {
+                    case COMMITTED -> Outcome.RELEASED;
+                    case ABORTED -> Outcome.REFUSED;
+                    case ROLLED_BACK -> Outcome.ROLLED_BACK;
+                    default -> Outcome.IN_PROGRESS;
+                };
+        return new WriteResult(
+                outcome,
+                rollout.times().phaseMillis(),
+                rollout.number(),
+                rollout.reason(),
+                outcome == Outcome.RELEASED ? describe(reports) : "",
+                listApplications(reports));
+    }
+
+    /** Plans the result of a rollout that ends. Its record was created at the revision of its write. */
+    public static Optional<Operation> planEnd(KeyspaceClient store, RolloutRecord ended, FleetTally reports) {
+        return store.one(RolloutKeys.record(ended.environment(), ended.number()), ReadLevel.STALE)
+                .map(stored -> of(ended, reports).store(stored.createRevision()));
+    }
+
+    /** Plans the result of the checked write of a revision, which these operations turn into a rollout. */
+    public static Optional<Operation> planTakeover(List<Operation> operations, long revision) {
+        for (Operation each : operations)
+            if (each instanceof Operation.Put put
+                    && RolloutKeys.all().contains(put.key())
+                    && RolloutKeys.parse(put.key()).orElse(null) instanceof RolloutKeys.Address.OfRecord)
+                return Optional.of(of(RolloutRecordCodec.decodeRecord(put.value()), NO_REPORTS)
+                        .store(revision));
+        return Optional.empty();
+    }
+
+    private static String describe(FleetTally reports) {
+        if (reports.countAll() == 0) return "";
+        return Excerpts.truncate(
+                RolloutReasons.join(
+                        reports.describeApplied(),
+                        reports.describeSilence(any -> true).orElse("")),
+                DELIVERY_LENGTH_MAX);
+    }
+
+    private static List<String> listApplications(FleetTally reports) {
+        SortedSet<String> names = reports.listApplications(any -> true);
+        names.addAll(reports.agreed().keySet());
+        return names.stream().limit(APPLICATIONS_MAX).toList();
+    }
+}

@@ -1,0 +1,136 @@
+package dev.attune.workflows.history;
+
+import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.WriteRecord;
+import dev.attune.config.audit.WriteRecord.Action;
+import dev.attune.config.audit.WriteRecord.Edit;
+import dev.attune.config.change.Change;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.audit.AuditScanner;
+import dev.attune.services.keyspace.StoreView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write as the audit records of its transaction describe it.
+ *
+ * @param who the caller that made it
+ * @param change the id of its change request; empty for none
+ * @param rollout the rollout that it started; 0 for none
+ * @param refusal why the instances refused it before it was stored; null if they did not
+ * @param mayBeOpen whether its outcome may have been decided after its commit
+ */
+record AuditedWrite(
+        long revision,
+        long timeMillis,
+        String who,
+        String message,
+        String change,
+        long rollout,
+        boolean emergency,
+        @Nullable String refusal,
+        boolean mayBeOpen,
+        List<Edit> files) {
+    private static final Pattern STARTED = Pattern.compile("(?:by )?rollout ([0-9]{1,18})(?: started)?");
+    private static final Pattern CHANGE = Pattern.compile("change ([^: ]+): .*", Pattern.DOTALL);
+
+    /** Returns the write of a transaction; empty if it changed no file of the environment. */
+    static Optional<AuditedWrite> read(StoreView view, String environment, AuditScanner.Commit commit) {
+        List<AuditRecord> records = commit.records().stream()
+                .filter(each -> each.target().startsWith(environment + "/")
+                        || (each.write() != null && each.write().environment().equals(environment)))
+                .toList();
+        AuditRecord main = records.stream()
+                .filter(each -> each.write() != null)
+                .findFirst()
+                .or(() -> find(records, "rollout.start"))
+                .or(() -> find(records, "change.release"))
+                .or(() -> records.stream()
+                        .filter(each -> !AuditTargets.listEdits(each).isEmpty())
+                        .findFirst())
+                .orElse(null);
+        if (main == null) return Optional.empty();
+        String refusal = find(records, "file.refused").map(AuditRecord::detail).orElse(null);
+        WriteRecord write = main.write() != null
+                ? main.write()
+                : new WriteRecord(
+                        environment,
+                        main.timeMillis(),
+                        refusal == null ? main.detail() : "",
+                        "",
+                        findRollout(records),
+                        true,
+                        null);
+        String change = write.change().isEmpty() ? findChange(environment, records) : write.change();
+        List<Edit> files = write.files() != null ? write.files() : listFiles(view, environment, records, change);
+        if (files.isEmpty()) return Optional.empty();
+        return Optional.of(new AuditedWrite(
+                commit.revision(),
+                write.timeMillis(),
+                main.who(),
+                write.message().replace(" (change " + change + ")", ""),
+                change,
+                write.rollout(),
+                find(records, "file.emergency").isPresent(),
+                refusal,
+                write.awaited(),
+                files));
+    }
+
+    private static Optional<AuditRecord> find(List<AuditRecord> records, String action) {
+        return records.stream().filter(each -> each.action().equals(action)).findFirst();
+    }
+
+    private static long findRollout(List<AuditRecord> records) {
+        return records.stream()
+                .filter(each ->
+                        each.action().equals("file.rollout") || each.action().equals("change.release"))
+                .map(each -> STARTED.matcher(each.detail()))
+                .filter(Matcher::matches)
+                .mapToLong(started -> Long.parseLong(started.group(1)))
+                .findFirst()
+                .orElse(0);
+    }
+
+    private static String findChange(String environment, List<AuditRecord> records) {
+        return find(records, "change.release")
+                .map(each -> each.target().substring(environment.length() + 1))
+                .or(() -> find(records, "file.change")
+                        .map(each -> CHANGE.matcher(each.detail()))
+                        .filter(Matcher::matches)
+                        .map(found -> found.group(1)))
+                .orElse("");
+    }
+
+    private static List<Edit> listFiles(StoreView view, String environment, List<AuditRecord> records, String change) {
+        Map<Coordinate, Edit> edits = new LinkedHashMap<>();
+        for (AuditRecord record : records)
+            AuditTargets.listEdits(record).forEach(each -> edits.putIfAbsent(each.file(), each));
+        if (!edits.isEmpty()) return List.copyOf(edits.values());
+        // A change that is voted on in a rollout audits its files only at the end.
+        return readChange(view, environment, change).stream()
+                .flatMap(stored -> stored.edits().stream()
+                        .map(each -> new Edit(
+                                stored.file(environment, each),
+                                each.delete() ? Action.DELETE : Action.RELEASE,
+                                AuditTargets.UNKNOWN,
+                                AuditTargets.UNKNOWN)))
+                .toList();
+    }
+
+    static Optional<Change> readChange(StoreView view, String environment, String id) {
+        return id.isEmpty()
+                ? Optional.empty()
+                : view.get(Change.key(environment, id)).map(each -> Change.decode(each.value()));
+    }
+
+    AuditedWrite withFiles(List<Edit> selected) {
+        return new AuditedWrite(
+                revision, timeMillis, who, message, change, rollout, emergency, refusal, mayBeOpen, selected);
+    }
+}

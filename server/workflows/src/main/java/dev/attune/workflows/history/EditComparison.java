@@ -1,0 +1,142 @@
+package dev.attune.workflows.history;
+
+import dev.attune.api.files.DiffResponse;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.audit.WriteRecord.Action;
+import dev.attune.config.audit.WriteRecord.Edit;
+import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.record.Excerpts;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Release;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.secrets.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the keys that edits changed, by comparing their releases. One instance serves one page. Not thread-safe; blocks. */
+final class EditComparison {
+    private static final int KEYS_MAX = 50;
+    private static final int TEXT_LENGTH_MAX = 300;
+    private static final int PAGE_KEYS = 1_000;
+    private static final int PAGE_BYTES = 3 << 20;
+
+    private final StoreView view;
+    private final String key;
+    private long comparedBytes;
+    private int listedKeys;
+
+    /** @param key selects this key and the keys below it; empty for all */
+    EditComparison(StoreView view, String key) {
+        this.view = view;
+        this.key = key;
+    }
+
+    /** Returns whether the page should end, to limit its time and memory. */
+    boolean isFull() {
+        return comparedBytes >= PAGE_BYTES || listedKeys >= PAGE_KEYS;
+    }
+
+    /** Fills in the releases of an edit that was read from an audit target, if it made a release that is retained. */
+    static Edit complete(StoreView view, Edit edit, long revision) {
+        if (edit.before() != AuditTargets.UNKNOWN) return edit;
+        long low = 1;
+        long high = view.get(FileKeys.pointer(edit.file()))
+                .map(each -> Pointer.decode(each).latest())
+                .orElse(0L);
+        while (low <= high) {
+            long middle = (low + high) >>> 1;
+            Release release = view.firstKey(FileKeys.releases(edit.file(), middle, high + 1))
+                    .flatMap(view::get)
+                    .map(each -> StoredRelease.decode(each).release())
+                    .orElse(null);
+            if (release == null || release.revision() > revision) high = middle - 1;
+            else if (release.revision() < revision) low = release.number() + 1;
+            else
+                return new Edit(
+                        edit.file(),
+                        edit.action() == Action.RELEASE ? Action.of(release.kind()) : edit.action(),
+                        release.parent(),
+                        release.number(),
+                        edit.rule(),
+                        null);
+        }
+        return edit;
+    }
+
+    /** Returns an edit with its keys; empty if it is not known to change the selected key. */
+    Optional<HistoryPage.File> describe(Edit edit) {
+        Optional<List<KeyDiff.Entry>> changed = compare(edit)
+                .map(all -> all.stream().filter(each -> isSelected(each.key())).toList());
+        int count = changed.map(List::size).orElse(0);
+        if (count == 0 && !key.isEmpty()) return Optional.empty();
+        listedKeys += Math.min(count, KEYS_MAX);
+        Coordinate file = edit.file();
+        return Optional.of(new HistoryPage.File(
+                file.application(),
+                file.cluster(),
+                file.file(),
+                edit.action().word(),
+                edit.after() > 0 ? edit.after() : null,
+                edit.rule(),
+                changed.map(all -> all.stream()
+                                .limit(KEYS_MAX)
+                                .map(EditComparison::show)
+                                .toList())
+                        .orElse(null),
+                count > KEYS_MAX ? count - KEYS_MAX : null));
+    }
+
+    private boolean isSelected(String name) {
+        return key.isEmpty() || name.equals(key) || name.startsWith(key + ".") || name.startsWith(key + "[");
+    }
+
+    /** A value that becomes a secret is masked on both sides, because it may be the same. */
+    private static DiffResponse.Key show(KeyDiff.Entry entry) {
+        boolean secret = entry.after() != null && entry.after().contains(SecretSyntax.ENCRYPTED_START);
+        KeyDiff.Entry shown = entry.mapValues(value -> secret && !value.contains(SecretSyntax.ENCRYPTED_START)
+                ? SecretSyntax.MASK
+                : Excerpts.truncate(Secrets.mask(value), TEXT_LENGTH_MAX));
+        return new DiffResponse.Key(
+                Excerpts.truncate(shown.key(), TEXT_LENGTH_MAX), shown.before(), shown.after(), shown.profile());
+    }
+
+    private Optional<List<KeyDiff.Entry>> compare(Edit edit) {
+        if (edit.keys() != null)
+            return Optional.of(edit.keys().stream()
+                    .map(each -> new KeyDiff.Entry(each, null, null))
+                    .toList());
+        if (edit.before() == AuditTargets.UNKNOWN) return Optional.empty();
+        Optional<StoredRelease> before = read(edit.file(), edit.before());
+        Optional<StoredRelease> after = read(edit.file(), edit.after());
+        if ((before.isEmpty() && edit.before() != 0) || (after.isEmpty() && edit.after() != 0)) return Optional.empty();
+        String name = edit.file().file();
+        List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(parse(name, before), parse(name, after)));
+        after.or(() -> before)
+                .ifPresent(any -> keys.addAll(KeyDiff.betweenProfiles(
+                        name, any.formatOf(name), toContent(before), toContent(after), NodeLimits.parsing())));
+        comparedBytes += toContent(before).size() + toContent(after).size();
+        return Optional.of(keys);
+    }
+
+    private Optional<StoredRelease> read(Coordinate file, long number) {
+        return number <= 0
+                ? Optional.empty()
+                : view.get(FileKeys.release(file, number)).map(StoredRelease::decode);
+    }
+
+    private static Map<String, String> parse(String name, Optional<StoredRelease> release) {
+        return release.map(each -> each.keys(name, NodeLimits.parsing())).orElse(Map.of());
+    }
+
+    private static Bytes toContent(Optional<StoredRelease> release) {
+        return release.map(each -> each.release().text()).orElse(Bytes.EMPTY);
+    }
+}

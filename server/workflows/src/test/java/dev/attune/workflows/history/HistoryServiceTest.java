@@ -1,0 +1,199 @@
+package dev.attune.workflows.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Role;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.AuditSettings;
+import dev.attune.config.audit.WriteRecord;
+import dev.attune.config.audit.WriteResult;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditTrail;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.publish.FileServices;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class HistoryServiceTest {
+    private static final Principal ADMIN = new Principal("ada", Optional.of(Role.ADMIN), "t");
+    private static final Coordinate FILE = new Coordinate("prod", "orders", "default", "a.properties");
+
+    private final StoreKeyspace keyspace = new StoreKeyspace();
+    private final KeyspaceClient store = new KeyspaceClient(keyspace);
+    private final Audit audit = new Audit(Clock.systemUTC());
+    private final AuditTrail trail = new AuditTrail(store, audit);
+    private final WritePipeline pipeline =
+            FileServices.create(keyspace, Clock.systemUTC()).pipeline();
+    private final HistoryService history = new HistoryService(store, pipeline.rolloutIndex());
+
+    @AfterEach
+    void close() {
+        keyspace.close();
+    }
+
+    @Test
+    void pages_haveEveryWriteOnce_whetherOrNotItIsInTheChain() {
+        for (int i = 1; i <= 230; i++) {
+            put("v=" + i, byPerson());
+            if (i == 220) trail.seal();
+        }
+
+        assertThat(listAll("", 0))
+                .extracting(each -> each.files().get(0).release())
+                .containsExactlyElementsOf(
+                        LongStream.range(0, 230).mapToObj(i -> 230 - i).toList());
+    }
+
+    @Test
+    void tuningSteps_areFolded_butNotAcrossAnotherWriteOfTheirFile() {
+        for (int i = 1; i <= 6; i++)
+            put("v=" + i, i == 1 || i == 3 ? byPerson() : byPerson().byPolicy());
+
+        assertThat(listValues("", 0)).containsExactly("3>6", "2>3", "1>2", "null>1");
+        assertThat(listAll("", 0).get(0).origin().steps()).isEqualTo(3);
+    }
+
+    @Test
+    void key_selectsItselfAndTheKeysBelowIt() {
+        put("flags.a.state=on\nflags.ab.state=1", byPerson());
+        put("flags.a.state=on\nflags.ab.state=2", byPerson());
+        put("flags.a.state=off\nflags.ab.state=3", byPerson());
+
+        assertThat(listValues("flags.a", 0)).containsExactly("on>off", "null>on");
+    }
+
+    @Test
+    void since_includesItsOwnTime() {
+        for (int i = 1; i <= 3; i++) put("v=" + i, new ReleaseMetadata("ada", "", i, ReleaseMetadata.ANY_BASE));
+
+        assertThat(listValues("", 2)).containsExactly("2>3", "1>2");
+    }
+
+    @Test
+    void writesOfEarlierVersions_areReadFromTheirAuditRecords() {
+        for (int i = 1; i <= 5; i++) put("v=" + i, byPerson());
+        for (KeyValue each : store.range(AuditRecord.waiting(), ReadLevel.LINEARIZABLE))
+            run(List.of(Operation.Put.of(
+                    each.key(), AuditRecord.decode(each.value()).withWrite(null).encode())));
+        trail.seal();
+        run(List.of(Operation.Delete.of(FileKeys.release(FILE, 3))));
+
+        assertThat(listValues("", 0)).containsExactly("4>5", "unknown", "unknown", "1>2", "null>1");
+    }
+
+    @Test
+    void writeOfManyFiles_isFoundByEachApplication() {
+        List<FileEdit> edits = IntStream.rangeClosed(0, WriteRecord.FILES_MAX)
+                .<FileEdit>mapToObj(i -> new FileEdit.Put(
+                        new Coordinate("prod", "app" + i, "default", "a.properties"), 0, Bytes.utf8("v=" + i)))
+                .toList();
+        List<Operation> records = audit.recordFiles(
+                "ada",
+                "file.change",
+                edits.stream().collect(Collectors.toMap(FileEdit::file, each -> 1L)),
+                "change c1: all");
+        new Transactions(store)
+                .run(view -> pipeline.prepareDelivery(view, new Batch(edits, byPerson(), Clearance.FULL), null, "c1")
+                        .commit(view, List.of(), records));
+
+        HistoryPage.Write all = listAll("", 0).get(0);
+        assertThat(all.moreFiles()).isEqualTo(edits.size() - all.files().size());
+        assertThat(history.list(ADMIN, new HistoryQuery("prod", "app77", "", "", 0, Long.MAX_VALUE, 7))
+                        .writes())
+                .extracting(HistoryServiceTest::describe)
+                .containsExactly("null>77");
+    }
+
+    @Test
+    void manyOtherRecords_endAPage_andHideNoWrite() {
+        put("v=1", byPerson());
+        for (int i = 0; i < 205; i++) {
+            run(Stream.generate(() -> audit.record("app", "key.put", "k", ""))
+                    .limit(100)
+                    .toList());
+            trail.seal();
+        }
+
+        assertThat(readPage("", 0, Long.MAX_VALUE).writes()).isEmpty();
+        assertThat(listValues("", 0)).containsExactly("null>1");
+    }
+
+    @Test
+    void retention_isReported_andRemovesTheResultsToo() {
+        for (int i = 1; i <= 4; i++) put("v=" + i, byPerson());
+        long oldest = listAll("", 0).get(3).revision();
+        run(List.of(WriteResult.of(WriteResult.Outcome.RELEASED, "").store(oldest)));
+        trail.put(ADMIN, new AuditSettings(false, 2, false));
+        trail.seal();
+        assertThat(readPage("", 0, Long.MAX_VALUE).retainedSince()).isNull();
+
+        trail.trim();
+
+        assertThat(listValues("", 0)).containsExactly("3>4");
+        assertThat(readPage("", 0, Long.MAX_VALUE).retainedSince()).isNotNull();
+        assertThat(store.one(WriteResult.key(oldest), ReadLevel.LINEARIZABLE)).isEmpty();
+    }
+
+    private ReleaseMetadata byPerson() {
+        return new ReleaseMetadata("ada", "", audit.millis(), ReleaseMetadata.ANY_BASE);
+    }
+
+    private void put(String content, ReleaseMetadata metadata) {
+        pipeline.write(
+                new FileEdit.Put(FILE, ReleaseMetadata.ANY_BASE, Bytes.utf8(content)), metadata, List.of(), null);
+    }
+
+    private void run(List<Operation> writes) {
+        store.run(new Operation.Txn(List.of(), writes, List.of()));
+    }
+
+    private HistoryPage readPage(String key, long sinceMillis, long before) {
+        return history.list(ADMIN, new HistoryQuery("prod", "", "", key, sinceMillis, before, 7));
+    }
+
+    private List<HistoryPage.Write> listAll(String key, long sinceMillis) {
+        List<HistoryPage.Write> all = new ArrayList<>();
+        for (Long before = Long.MAX_VALUE; before != null; ) {
+            HistoryPage page = readPage(key, sinceMillis, before);
+            all.addAll(page.writes());
+            before = page.before();
+        }
+        return all;
+    }
+
+    private List<String> listValues(String key, long sinceMillis) {
+        return listAll(key, sinceMillis).stream()
+                .map(HistoryServiceTest::describe)
+                .toList();
+    }
+
+    private static String describe(HistoryPage.Write write) {
+        var keys = write.files().get(0).keys();
+        return keys == null
+                ? "unknown"
+                : keys.stream().map(each -> each.before() + ">" + each.after()).collect(Collectors.joining(" "));
+    }
+}

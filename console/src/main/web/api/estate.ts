@@ -1,5 +1,6 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
+import type { CrashInfo, OverviewResponseUnsetSecret } from "./generated";
 import { api } from "./http";
 import { useLive, type Live } from "./live";
 import type { Change, Policy, Rollout } from "./types";
@@ -40,6 +41,9 @@ export interface Estate {
   changes: (Change & { environment: string })[];
   policies: Policy[];
   rejections: Rejection[];
+  /** A node of an earlier version omits these two. */
+  crashes?: CrashInfo[];
+  unsetSecrets?: OverviewResponseUnsetSecret[];
   /** The newest rollouts that have ended. */
   latest: Rollout[];
 }

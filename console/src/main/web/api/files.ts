@@ -21,6 +21,7 @@ export interface KeyEntry {
   value: string;
   type: string;
   secret: boolean;
+  unset?: boolean;
   comment: string;
   profile: string;
   line: number;

@@ -249,6 +249,8 @@ export interface components {
             plaintext?: boolean;
             /** @description Makes the content that of a canary rule. */
             canary?: components["schemas"]["ChangeRequestCanary"];
+            /** @description True if this is a rollback, which apply and promote must not undo. */
+            rollback?: boolean;
         };
         ChannelListResponse: {
             channels: components["schemas"]["ChannelResponse"][];
@@ -407,6 +409,20 @@ export interface components {
             maskedKeys?: {
                 [key: string]: string;
             };
+        };
+        CrashInfo: {
+            application: string;
+            location: components["schemas"]["FileLocation"];
+            /** Format: int64 */
+            release: number;
+            /** @description The time of the release. */
+            time: string;
+            /** Format: int32 */
+            died: number;
+            /** Format: int32 */
+            instances: number;
+            /** @description The command that undoes the release. */
+            undo: string;
         };
         CreatedToken: {
             /** @description The secret, which is returned only once. */
@@ -667,6 +683,8 @@ export interface components {
             value: string;
             type: string;
             secret: boolean;
+            /** @description True for a secret without a value; otherwise absent. */
+            unset?: boolean;
             comment: string;
             profile: string;
             /** Format: int32 */
@@ -845,6 +863,12 @@ export interface components {
             author: string;
             time: string;
             sha256: string;
+            environment: string;
+            application: string;
+            cluster: string;
+            file: string;
+        };
+        FileLocation: {
             environment: string;
             application: string;
             cluster: string;
@@ -1098,6 +1122,7 @@ export interface components {
             unreachable?: components["schemas"]["UnreachableNode"][];
             /** @description The latest failed start of each application within 24 hours. */
             startFailures?: components["schemas"]["StartFailureInfo"][];
+            crashes?: components["schemas"]["CrashInfo"][];
         };
         InstanceSearchResponse: {
             /** Format: int32 */
@@ -1110,6 +1135,7 @@ export interface components {
             unreachable?: components["schemas"]["UnreachableNode"][];
             /** @description The latest failed start of each application within 24 hours. */
             startFailures?: components["schemas"]["StartFailureInfo"][];
+            crashes?: components["schemas"]["CrashInfo"][];
         };
         InstanceSearchResponseCount: {
             application: string;
@@ -1562,6 +1588,8 @@ export interface components {
             policies: components["schemas"]["PolicyInfo"][];
             rejections: components["schemas"]["OverviewResponseRejectedRelease"][];
             latest: components["schemas"]["RolloutInfo"][];
+            crashes: components["schemas"]["CrashInfo"][];
+            unsetSecrets: components["schemas"]["OverviewResponseUnsetSecret"][];
         };
         OverviewResponseEnvironment: {
             name: string;
@@ -1597,6 +1625,10 @@ export interface components {
             /** Format: int32 */
             instances: number;
             reason: string;
+        };
+        OverviewResponseUnsetSecret: {
+            location: components["schemas"]["FileLocation"];
+            keys: string[];
         };
         ParticipantReport: {
             files?: components["schemas"]["ParticipantReportFileState"][];
@@ -1979,6 +2011,39 @@ export interface components {
             localUser: boolean;
             /** @description The revoked tokens and logins. */
             tokens: components["schemas"]["TokenInfo"][];
+        };
+        RollbackPlan: {
+            to: string;
+            files: components["schemas"]["RollbackPlanFile"][];
+            kept: components["schemas"]["RollbackPlanKept"][];
+            /** @description Identifies the changes, so that the rollback can require them. */
+            digest: string;
+            /** @description Why it takes an approval or an emergency; absent if it does not. */
+            restriction?: string;
+        };
+        RollbackPlanFile: {
+            location: components["schemas"]["FileLocation"];
+            /** Format: int64 */
+            from: number;
+            /** Format: int64 */
+            to: number;
+            keys: components["schemas"]["DiffResponseKey"][];
+            /** @description The changed lines, if no key changes. */
+            lines: components["schemas"]["DiffResponseLine"][];
+            /**
+             * Format: int32
+             * @description The number of further keys or lines.
+             */
+            omitted: number;
+            /** @description The other applications that import the file. */
+            importers: string[];
+        };
+        RollbackPlanKept: {
+            location: components["schemas"]["FileLocation"];
+            /** @description shared, secrets, new, recreated, canary or rollout */
+            reason: string;
+            /** @description The importers, the secrets, the deleted release, the rule or the rollout. */
+            names: string[];
         };
         RolloutInfo: {
             /** Format: int64 */
@@ -2669,6 +2734,7 @@ export type CompareResponseFile = components['schemas']['CompareResponseFile'];
 export type ComparedKey = components['schemas']['ComparedKey'];
 export type ConfigEvent = components['schemas']['ConfigEvent'];
 export type ConfigEventEntry = components['schemas']['ConfigEventEntry'];
+export type CrashInfo = components['schemas']['CrashInfo'];
 export type CreatedToken = components['schemas']['CreatedToken'];
 export type DecisionActionResponse = components['schemas']['DecisionActionResponse'];
 export type DecisionExplanation = components['schemas']['DecisionExplanation'];
@@ -2718,6 +2784,7 @@ export type ExposedReleases = components['schemas']['ExposedReleases'];
 export type FileDrift = components['schemas']['FileDrift'];
 export type FileList = components['schemas']['FileList'];
 export type FileListEntry = components['schemas']['FileListEntry'];
+export type FileLocation = components['schemas']['FileLocation'];
 export type FileNamePage = components['schemas']['FileNamePage'];
 export type FileNamePageEntry = components['schemas']['FileNamePageEntry'];
 export type FileProblem = components['schemas']['FileProblem'];
@@ -2805,6 +2872,7 @@ export type OverviewResponse = components['schemas']['OverviewResponse'];
 export type OverviewResponseEnvironment = components['schemas']['OverviewResponseEnvironment'];
 export type OverviewResponseOpenChange = components['schemas']['OverviewResponseOpenChange'];
 export type OverviewResponseRejectedRelease = components['schemas']['OverviewResponseRejectedRelease'];
+export type OverviewResponseUnsetSecret = components['schemas']['OverviewResponseUnsetSecret'];
 export type ParticipantReport = components['schemas']['ParticipantReport'];
 export type ParticipantReportFileState = components['schemas']['ParticipantReportFileState'];
 export type ParticipantReportKey = components['schemas']['ParticipantReportKey'];
@@ -2843,6 +2911,9 @@ export type ReleaseList = components['schemas']['ReleaseList'];
 export type ReleaseListEntry = components['schemas']['ReleaseListEntry'];
 export type RetentionResponse = components['schemas']['RetentionResponse'];
 export type RevokedAccess = components['schemas']['RevokedAccess'];
+export type RollbackPlan = components['schemas']['RollbackPlan'];
+export type RollbackPlanFile = components['schemas']['RollbackPlanFile'];
+export type RollbackPlanKept = components['schemas']['RollbackPlanKept'];
 export type RolloutInfo = components['schemas']['RolloutInfo'];
 export type RolloutInfoMove = components['schemas']['RolloutInfoMove'];
 export type RolloutInfoRestart = components['schemas']['RolloutInfoRestart'];

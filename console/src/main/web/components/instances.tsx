@@ -1,5 +1,6 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { api } from "../api/http";
+import { fileLabel } from "../api/files";
 import { useLive, useRetained, type Live } from "../api/live";
 import type { Coordinate, FileOnInstance, Instance, InstanceCount, InstancePage, KeyStatus } from "../api/types";
 import { Button, Segments } from "../ui/button";
@@ -116,6 +117,15 @@ export function Instances({ env, app, file, query }: Props) {
       actions={<Filter label={t.filterInstances} value={q} onChange={setQ} />}
     >
       {!app && <UnreachableNotices of={page.value} />}
+      {page.value?.crashes?.map(({ application, location, release, time, died, instances, undo }) => (
+        <Notice key={application} tone="failed">
+          <strong>
+            {application}: {t.instancesDied(died, instances)}
+          </strong>{" "}
+          {t.afterRelease(fileLabel(location), release)} · <Ago at={time} />
+          <code class="block">{undo}</code>
+        </Notice>
+      ))}
       {page.value?.startFailures?.map(({ application, instance, time, releases, cause }) => (
         <Notice key={application} tone="failed">
           <strong>{t.failedToStart(`${application}/${instance}`)}</strong> <Ago at={time} /> ·{" "}

@@ -1,15 +1,22 @@
 import { Decoration, EditorView, MatchDecorator, ViewPlugin, WidgetType, type ViewUpdate } from "@codemirror/view";
-import { MASK } from "../text/marks";
+import { maskSecret } from "../text/marks";
 
 class SecretChip extends WidgetType {
+  private readonly label: string;
+
+  constructor(label: string) {
+    super();
+    this.label = label;
+  }
+
   override toDOM(): HTMLElement {
-    return Object.assign(document.createElement("span"), { className: "secret", textContent: MASK });
+    return Object.assign(document.createElement("span"), { className: "secret", textContent: this.label });
   }
 }
 
 const matcher = new MatchDecorator({
   regexp: /\{sealed:[\w.~:@+-]+\}/g,
-  decoration: Decoration.replace({ widget: new SecretChip() }),
+  decoration: ([secret]) => Decoration.replace({ widget: new SecretChip(maskSecret(secret)) }),
 });
 
 /** Shows each encrypted value as one chip, which can only be deleted as a whole. */

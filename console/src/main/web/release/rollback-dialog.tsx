@@ -46,7 +46,8 @@ export function RollbackDialog({ moves, rollout, change }: Props) {
   const [emergency, setEmergency] = useState(false);
   const [immediate, setImmediate] = useState(false);
   const [refused, setRefused] = useState(false);
-  const { goesFurther, overrules } = useHistory(first);
+  const level = useLive<Level>(api`cluster/level`, {}, ONCE).value?.level ?? 0;
+  const { goesFurther, overrules } = useHistory(first, level);
   // Only undoing the last release passes approvals and freezes. The server has the last word.
   const gated = deletes || overrules || (single && goesFurther) || refused;
   const approvals = countApprovals(useEnvironment(env), files);
@@ -63,9 +64,10 @@ export function RollbackDialog({ moves, rollout, change }: Props) {
   const submit = async (message: string): Promise<string> => {
     // Only a change request can release several files as an emergency.
     if (needsApproval || (emergency && !single)) {
-      const edits = moves.map(async ({ file, from, to }) =>
-        toFileEdit(file, from, to > 0 ? await readVersion(file, to) : undefined),
-      );
+      const edits = moves.map(async ({ file, from, to }) => ({
+        ...toFileEdit(file, from, to > 0 ? await readVersion(file, to) : undefined),
+        rollback: (level >= 4 && (to > 0 || !single)) || undefined,
+      }));
       const id = await submitChange(env, await Promise.all(edits), message || title);
       return emergency ? closeOnFailure(env, id, releaseInEmergency(env, id, message)) : at.change(env, id);
     }
@@ -127,10 +129,9 @@ export function RollbackDialog({ moves, rollout, change }: Props) {
 }
 
 /** Finds out whether a move undoes more than the last release, or somebody else's rollback or emergency release. */
-function useHistory({ file, from, to }: Move): { goesFurther: boolean; overrules: boolean } {
+function useHistory({ file, from, to }: Move, level: number): { goesFurther: boolean; overrules: boolean } {
   const releases =
     useLive<Releases>(`${filePath(file)}/releases`, { cluster: file.cluster, limit: 50 }, ONCE).value?.releases ?? [];
-  const level = useLive<Level>(api`cluster/level`, {}, ONCE).value?.level ?? 0;
   const [last, target] = [from, to].map((number) => releases.find(({ release }) => release === number));
   const previous = releases.find(({ release, outcome = "released" }) => release !== from && outcome === "released");
   const decider = last?.emergency || last?.kind === "ROLLBACK" ? last.author : undefined;

@@ -18,6 +18,7 @@ interface FileEdit extends Omit<Coordinate, "environment">, ContentBody {
   base: number;
   release?: number;
   delete?: boolean;
+  rollback?: boolean;
 }
 
 export function toFileEdit({ application, cluster, file }: Coordinate, base: number, content?: Content): FileEdit {
@@ -89,10 +90,11 @@ export async function releaseChange(env: string, id: string, plan: Plan): Promis
 }
 
 /** Sends a write that the instances vote on, and reports its success with the server's warnings. */
-export async function write(method: string, path: string, options: RequestOptions): Promise<void> {
+export async function write<T>(method: string, path: string, options: RequestOptions): Promise<T> {
   let warning: string | undefined;
-  await mutate(method, path, { ...options, onWarning: (text) => (warning = localize(text)) });
+  const response = await mutate<T>(method, path, { ...options, onWarning: (text) => (warning = localize(text)) });
   showToast(t.released, warning);
+  return response;
 }
 
 /** What a release needs from the environment's rules. */

@@ -1,3 +1,4 @@
+import { t } from "../i18n/words";
 import { compare } from "./lines";
 
 export interface Segment {
@@ -9,6 +10,11 @@ const TOKENS = /\{sealed:[\w.~:@+-]+\}|\{secret\}.*|\w+|[^]/gu;
 const TOKENS_MAX = 400;
 
 export const MASK = "••••••";
+
+/** Returns the text to show for a secret. The ciphertext of an empty value has a fixed length. */
+export function maskSecret(secret: string): string {
+  return /^\{sealed:.*~[\w-]{118}\}$/.test(secret) ? `‹${t.valueNotSet}›` : MASK;
+}
 
 /** Splits a line into the words that it shares with its counterpart in a diff, and those that differ. */
 export function markChanges(line: string, counterpart: string): Segment[] {
@@ -31,7 +37,7 @@ export function markChanges(line: string, counterpart: string): Segment[] {
 /** Prepares a line for display: masks secrets, and names the characters that have no visible shape. */
 export function displayText(text: string): string {
   return text
-    .replace(/\{sealed:[\w.~:@+-]+\}|(?<![${])\{secret\}.*/g, MASK)
+    .replace(/\{sealed:[\w.~:@+-]+\}|(?<![${])\{secret\}.*/g, maskSecret)
     .replace(
       /(?![ \t\r\n])[\p{Cc}\p{Cf}\p{Z}]/gu,
       (character) => `‹U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0")}›`,

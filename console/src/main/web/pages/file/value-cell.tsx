@@ -12,6 +12,7 @@ import { Button } from "../../ui/button";
 import { Snippet } from "../../ui/card";
 import { Dialog, openDialog } from "../../ui/dialog";
 import { ErrorNotice } from "../../ui/shown";
+import { Pill } from "../../ui/status";
 import { t } from "../../i18n/words";
 import type { KeyRow } from "./key-row";
 
@@ -46,13 +47,17 @@ export function ValueCell({ file, row, chosen, locked, forbidden, onTyping, save
       >
         {row.change ? (
           <ValueChange {...row.change} />
+        ) : row.unset ? (
+          <Pill tone="warning" label={t.secretNotSet} />
         ) : row.value ? (
           <code>{displayValue(row.value)}</code>
         ) : (
           <small>{t.emptyValue}</small>
         )}
       </button>
-      {row.secret && !row.change && !row.profile && !row.shadowed && <RevealButton file={file} name={row.key} />}
+      {row.secret && !row.unset && !row.change && !row.profile && !row.shadowed && (
+        <RevealButton file={file} name={row.key} />
+      )}
     </>
   );
 }

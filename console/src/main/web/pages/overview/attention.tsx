@@ -7,6 +7,8 @@ import { EnvironmentName } from "../../components/environment";
 import { at } from "../../components/here";
 import { rolloutStatus } from "../../components/rollouts";
 import { useDrafts } from "../../components/drafts";
+import { RollbackToTimeDialog } from "../../release/rollback-to-time";
+import { openDialog } from "../../ui/dialog";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { Count, Pill, type Status } from "../../ui/status";
@@ -27,6 +29,8 @@ interface Item {
   time?: string;
   action: string;
   to: string;
+  /** Replaces the link. */
+  run?: () => void;
 }
 
 /** Everything that waits for a person or is in progress, with one action for each. */
@@ -40,6 +44,7 @@ export function Attention({ estate, inventory }: { estate: Estate; inventory: In
     to: at.file(file),
   }));
   const items = [
+    ...listFaults(estate),
     ...listPending(
       estate,
       inventory.flatMap(({ reviews }) => reviews),
@@ -63,7 +68,10 @@ export function Attention({ estate, inventory }: { estate: Estate; inventory: In
           { kind: "text", cell: ({ subject }) => <strong>{subject}</strong> },
           { kind: "text soft", cell: ({ detail }) => detail },
           { kind: "narrow soft", cell: ({ time }) => time && <Ago at={time} /> },
-          { kind: "actions", cell: ({ action, to }) => <Button label={action} href={to} /> },
+          {
+            kind: "actions",
+            cell: ({ action, to, run }) => <Button label={action} href={run ? undefined : to} onClick={run} />,
+          },
         ]}
       />
     </Card>
@@ -123,6 +131,29 @@ function listPending({ environments, rejections, changes, rollouts, policies }: 
       time: policy.last?.time,
       action: t.review,
       to: at.policy(policy),
+    })),
+  ];
+}
+
+function listFaults({ crashes = [], unsetSecrets = [] }: Estate): Item[] {
+  return [
+    ...crashes.map(({ application, location, release, time, died, instances }): Item => ({
+      status: { tone: "failed", label: t.instancesDied(died, instances) },
+      env: location.environment,
+      subject: application,
+      detail: t.afterRelease(fileLabel(location), release),
+      time,
+      action: t.rollBack,
+      to: at.application(location.environment, application),
+      run: () => openDialog(<RollbackToTimeDialog env={location.environment} app={application} time={time} />),
+    })),
+    ...unsetSecrets.map(({ location, keys }): Item => ({
+      status: { tone: "warning", label: t.secretNotSet },
+      env: location.environment,
+      subject: fileLabel(location),
+      detail: keys.join(", "),
+      action: t.edit,
+      to: at.file(location, { key: keys[0] }),
     })),
   ];
 }

@@ -13,6 +13,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceService;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -35,6 +36,7 @@ import dev.attune.workflows.history.HistoryQuery;
 import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewService;
+import dev.attune.workflows.overview.UnsetSecrets;
 import dev.attune.workflows.promotion.PromotionScope;
 import dev.attune.workflows.promotion.PromotionService;
 import dev.attune.workflows.timeline.TimelineService;
@@ -98,6 +100,8 @@ final class WorkflowPermissionsTest {
                 rollouts.rollouts(),
                 fleet,
                 new AbandonedReleases(reads),
+                new CrashService(reads, Clock.systemUTC()),
+                new UnsetSecrets(reads),
                 (by, environment) -> List.of(),
                 () -> {
                     throw new AttuneException(ErrorCode.UNAVAILABLE, "There is no cluster here.");

@@ -18,6 +18,9 @@ public record DraftResponse(
             @JsonPropertyDescription("The mask for a secret.") String value,
             String type,
             boolean secret,
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @JsonPropertyDescription("True for a secret without a value; otherwise absent.")
+                    @Nullable Boolean unset,
             String comment,
             String profile,
             int line,

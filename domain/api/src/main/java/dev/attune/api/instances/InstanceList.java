@@ -16,4 +16,5 @@ public record InstanceList(
                 @Nullable List<UnreachableNode> unreachable,
         @JsonInclude(JsonInclude.Include.NON_NULL)
                 @JsonPropertyDescription("The latest failed start of each application within 24 hours.")
-                @Nullable List<StartFailureInfo> startFailures) {}
+                @Nullable List<StartFailureInfo> startFailures,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<CrashInfo> crashes) {}

@@ -16,7 +16,8 @@ public record InstanceSearchResponse(
                 @Nullable List<UnreachableNode> unreachable,
         @JsonInclude(JsonInclude.Include.NON_NULL)
                 @JsonPropertyDescription("The latest failed start of each application within 24 hours.")
-                @Nullable List<StartFailureInfo> startFailures) {
+                @Nullable List<StartFailureInfo> startFailures,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<CrashInfo> crashes) {
     /** The number of instances that have a release in one state. */
     public record Count(String application, String file, long release, String state, int instances) {}
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.files.FileLocation;
+import dev.attune.api.instances.CrashInfo;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.tuning.PolicyInfo;
 import java.util.List;
@@ -18,7 +20,12 @@ public record OverviewResponse(
         List<OpenChange> changes,
         List<PolicyInfo> policies,
         List<RejectedRelease> rejections,
-        List<RolloutInfo> latest) {
+        List<RolloutInfo> latest,
+        List<CrashInfo> crashes,
+        List<UnsetSecret> unsetSecrets) {
+    /** The secrets of a file that have no value. */
+    public record UnsetSecret(FileLocation location, List<String> keys) {}
+
     /** An environment. */
     public record Environment(
             String name,

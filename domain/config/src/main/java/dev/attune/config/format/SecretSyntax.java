@@ -21,7 +21,19 @@ public final class SecretSyntax {
     public static final Pattern ENCRYPTED =
             Pattern.compile("\\{sealed:1\\.([A-Za-z0-9-]+)\\.([A-Za-z0-9._:-]+)~([A-Za-z0-9_-]+)}");
 
+    // Two IVs, two tags and the data key, in Base64.
+    private static final int EMPTY_CIPHERTEXT_LENGTH = 118;
+
     private SecretSyntax() {}
+
+    /** Returns whether a text has a secret without a value. The length of the ciphertext shows that, so it needs no key. */
+    public static boolean hasUnset(String text) {
+        return text.contains(ENCRYPTED_START)
+                && ENCRYPTED
+                        .matcher(text)
+                        .results()
+                        .anyMatch(each -> each.group(3).length() == EMPTY_CIPHERTEXT_LENGTH);
+    }
 
     /** Returns the encrypted values in a text. */
     public static List<String> findEncrypted(String text) {

@@ -351,7 +351,7 @@ public final class AttuneNode implements AutoCloseable {
                 ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader(), clock);
         SessionServices.Fleet fleet = new SessionServices.Fleet(
                 instances,
-                voters,
+                instanceWiring.detectCrashes(voters, clock),
                 autopilot.metricSink(),
                 new StartFailureService(new KeyspaceClient(core.keyspace()), clock)::report);
         SessionServices sessions = new SessionServices(

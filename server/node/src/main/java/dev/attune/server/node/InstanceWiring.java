@@ -6,13 +6,19 @@ import dev.attune.consensus.MemberId;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.server.membership.AddressTable;
+import dev.attune.server.membership.LeaderTasks;
+import dev.attune.services.crashes.CrashDetector;
+import dev.attune.services.crashes.LostConnections;
 import dev.attune.services.instances.InstanceAnnouncer;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePeers;
 import dev.attune.services.instances.Instances;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.rollouts.Voters;
 import dev.attune.services.votes.LocalVoters;
 import dev.attune.services.votes.VotePeers;
 import dev.attune.transport.PeerTransport;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 final class InstanceWiring implements InstancePeers, VotePeers {
     private static final int SERVICE = 34;
     private static final int VOTE_SERVICE = 36;
+    private static final int LOSS_SERVICE = 37;
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
     private static final long TICK_MILLIS = 200;
     private static final long WITHDRAW_MILLIS = 1_000;
@@ -33,6 +40,7 @@ final class InstanceWiring implements InstancePeers, VotePeers {
     private final InstanceDirectory directory;
     private final InstanceAnnouncer announcer;
     private final LocalVoters voters;
+    private volatile boolean stopped;
 
     InstanceWiring(NodeCore core, PeerTransport transport, AddressTable addresses, Instances local) {
         this.core = core;
@@ -61,6 +69,28 @@ final class InstanceWiring implements InstancePeers, VotePeers {
                 .thenApply(Bytes::unsafeArray));
         core.threads().timer().scheduleWithFixedDelay(voters::expire, 5, 5, TimeUnit.SECONDS);
         core.threads().timer().scheduleWithFixedDelay(announcer::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Starts to watch for crashes among the subscriptions that register with the result. */
+    Voters detectCrashes(Voters next, Clock clock) {
+        LostConnections lost = new LostConnections(clock);
+        transport.serve(
+                LOSS_SERVICE,
+                (from, message) -> CompletableFuture.supplyAsync(
+                        () -> lost.respond(Bytes.wrap(message)).unsafeArray(),
+                        core.threads().workers()));
+        CrashDetector detector = new CrashDetector(
+                new KeyspaceClient(core.keyspace()),
+                directory,
+                lost,
+                request -> listOthers().keySet().stream()
+                        .map(node -> call(node, LOSS_SERVICE, request))
+                        .toList(),
+                clock);
+        // Every node runs this task, not only the leader.
+        new LeaderTasks(core.threads(), () -> !stopped)
+                .every(CrashDetector.ROUND_SECONDS, "crash-detection", detector::runRound);
+        return lost.inFrontOf(next);
     }
 
     InstanceDirectory directory() {
@@ -110,6 +140,7 @@ final class InstanceWiring implements InstancePeers, VotePeers {
 
     /** Stops the announcements, before the node closes its connections. */
     void stop() {
+        stopped = true;
         announcer.stop();
     }
 

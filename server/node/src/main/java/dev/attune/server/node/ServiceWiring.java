@@ -24,6 +24,7 @@ import dev.attune.services.events.Notices;
 import dev.attune.services.files.FileRoutes;
 import dev.attune.services.files.FileService;
 import dev.attune.services.instances.CheckRoutes;
+import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceRoutes;
 import dev.attune.services.instances.InstanceService;
@@ -61,6 +62,7 @@ import dev.attune.workflows.history.WriteHistoryRoutes;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewRoutes;
 import dev.attune.workflows.overview.OverviewService;
+import dev.attune.workflows.overview.UnsetSecrets;
 import dev.attune.workflows.promotion.PromotionRoutes;
 import dev.attune.workflows.promotion.PromotionService;
 import dev.attune.workflows.timeline.TimelineRoutes;
@@ -117,7 +119,8 @@ final class ServiceWiring {
             RolloutParts rollouts,
             Autopilot.Engine tuning) {
         InstanceService fleet = new InstanceService(instances, files);
-        new InstanceRoutes(fleet, new StartFailureService(reads, clock)).mount(table);
+        CrashService crashes = new CrashService(reads, clock);
+        new InstanceRoutes(fleet, new StartFailureService(reads, clock), crashes).mount(table);
         new CheckRoutes(fileServices.publisher(), fleet, clock).mount(table);
         new ClusterRoutes(
                         new ClusterService(core.cluster(), new AuditLog(reads, audit)),
@@ -157,6 +160,8 @@ final class ServiceWiring {
                 rollouts.rollouts(),
                 fleet,
                 new AbandonedReleases(reads),
+                crashes,
+                new UnsetSecrets(reads),
                 tuning.proposals(),
                 core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);

@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 import static dev.attune.api.ApiValues.positiveOrNull;
 import static dev.attune.api.ApiValues.time;
 
+import dev.attune.api.instances.CrashInfo;
 import dev.attune.api.instances.InstanceInfo;
 import dev.attune.api.instances.InstanceList;
 import dev.attune.api.instances.InstanceSearchResponse;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class InstanceJson {
     private InstanceJson() {}
 
-    static InstanceSearchResponse toResponse(FleetView<InstancePage> view, List<StartFailure> failures) {
+    static InstanceSearchResponse toResponse(
+            FleetView<InstancePage> view, List<StartFailure> failures, List<CrashInfo> crashes) {
         InstancePage page = view.value();
         var counts = page.counts().stream()
                 .map(each -> new InstanceSearchResponse.Count(
@@ -41,15 +43,17 @@ public final class InstanceJson {
                 toStatuses(page.instances()),
                 emptyToNull(page.after()),
                 toUnreachable(view),
-                toInfos(failures));
+                toInfos(failures),
+                emptyToNull(crashes));
     }
 
-    static InstanceList toList(FleetView<InstancePage> view, List<StartFailure> failures) {
+    static InstanceList toList(FleetView<InstancePage> view, List<StartFailure> failures, List<CrashInfo> crashes) {
         return new InstanceList(
                 toStatuses(view.value().instances()),
                 emptyToNull(view.value().after()),
                 toUnreachable(view),
-                toInfos(failures));
+                toInfos(failures),
+                emptyToNull(crashes));
     }
 
     private static @Nullable List<StartFailureInfo> toInfos(List<StartFailure> failures) {

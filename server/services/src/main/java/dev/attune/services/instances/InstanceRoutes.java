@@ -3,6 +3,7 @@ package dev.attune.services.instances;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
+import dev.attune.api.instances.CrashInfo;
 import dev.attune.api.instances.ImpactResponse;
 import dev.attune.api.instances.InstanceList;
 import dev.attune.api.instances.InstanceSearchResponse;
@@ -25,8 +26,10 @@ import java.util.function.ToLongFunction;
 public final class InstanceRoutes implements Routes {
     private final InstanceService fleet;
     private final StartFailureService startFailures;
+    private final CrashService crashes;
 
-    public InstanceRoutes(InstanceService fleet, StartFailureService startFailures) {
+    public InstanceRoutes(InstanceService fleet, StartFailureService startFailures, CrashService crashes) {
+        this.crashes = crashes;
         this.startFailures = startFailures;
         this.fleet = fleet;
     }
@@ -81,7 +84,10 @@ public final class InstanceRoutes implements Routes {
                 request.query("limit").isPresent() ? readLimit(request) : Integer.MAX_VALUE);
         FleetView<InstancePage> page =
                 fleet.find(request.principal(), FileRequests.name("environment", request.path("env")), criteria);
-        return Reply.json(200, InstanceJson.toList(admit(request, page), listStartFailures(request, criteria)));
+        return Reply.json(
+                200,
+                InstanceJson.toList(
+                        admit(request, page), listStartFailures(request, criteria), listCrashes(request, criteria)));
     }
 
     private Reply find(Request request) {
@@ -101,7 +107,14 @@ public final class InstanceRoutes implements Routes {
                 readLimit(request));
         FleetView<InstancePage> page =
                 fleet.find(request.principal(), FileRequests.name("environment", request.path("env")), criteria);
-        return Reply.json(200, InstanceJson.toResponse(admit(request, page), listStartFailures(request, criteria)));
+        return Reply.json(
+                200,
+                InstanceJson.toResponse(
+                        admit(request, page), listStartFailures(request, criteria), listCrashes(request, criteria)));
+    }
+
+    private List<CrashInfo> listCrashes(Request request, InstancePage.Criteria criteria) {
+        return crashes.list(request.principal(), request.path("env"), criteria.application());
     }
 
     private List<StartFailure> listStartFailures(Request request, InstancePage.Criteria criteria) {

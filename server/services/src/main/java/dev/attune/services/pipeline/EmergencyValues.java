@@ -176,19 +176,24 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
                                 ? CompatibilityLevel.Behavior.ROLLBACKS_STAY
                                 : CompatibilityLevel.Behavior.EMERGENCIES_STAY))
                 .toList();
-        if (!refused.isEmpty())
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "This would undo " + describe(refused) + " (expected: the same value in the source, or "
-                            + (refused.stream().allMatch(Entry::rollback) ? "--undo-rollback " : "--undo-emergency ")
-                            + (refused.size() == 1 ? refused.get(0).key : "'*'") + ")");
-        return Optional.of("undoes " + describe(undone));
+        if (refused.isEmpty())
+            return Optional.of(
+                    undone.stream().allMatch(Entry::rollback)
+                            ? "undoes the rollback of " + describe(undone)
+                            : "undoes the emergency release of " + describe(undone));
+        String keys = refused.size() == 1 ? refused.get(0).key : "'*'";
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                refused.stream().allMatch(Entry::rollback)
+                        ? "This would undo the rollback of " + describe(refused)
+                                + " (expected: the same value in the source, or --undo-rollback " + keys + ")"
+                        : "This would undo the emergency release of " + describe(refused)
+                                + " (expected: the same value in the source, or --undo-emergency " + keys + ")");
     }
 
     private static String describe(List<Entry> entries) {
         Entry last = entries.get(entries.size() - 1);
-        return (entries.stream().allMatch(Entry::rollback) ? "the rollback of " : "the emergency release of ")
-                + entries.stream().limit(NAMED_MAX).map(Entry::key).collect(Collectors.joining(", "))
+        return entries.stream().limit(NAMED_MAX).map(Entry::key).collect(Collectors.joining(", "))
                 + (entries.size() > NAMED_MAX ? " and " + (entries.size() - NAMED_MAX) + " more" : "")
                 + " by " + last.author + (last.reason.isEmpty() ? "" : ", \"" + last.reason + "\"");
     }

@@ -10,8 +10,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.Digests;
-import dev.attune.model.config.Release;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
@@ -113,19 +111,12 @@ public record RotatedSecrets(List<String> names, StoredRelease kept) {
     }
 
     private static StoredRelease withValues(StoredRelease stored, Bytes text, Map<String, String> bindings) {
-        Release old = stored.release();
-        Release release = new Release(
-                old.number(),
-                old.kind(),
-                old.author(),
-                old.message(),
-                old.timeMillis(),
-                old.revision(),
-                old.parent(),
-                Digests.sha256(text),
-                Digests.md5(text),
-                text);
         return new StoredRelease(
-                release, bindings, stored.fixed(), stored.gray(), stored.declaredFormat(), stored.emergency());
+                stored.withText(text).release(),
+                bindings,
+                stored.fixed(),
+                stored.gray(),
+                stored.declaredFormat(),
+                stored.emergency());
     }
 }

@@ -78,6 +78,17 @@ public final class Secrets {
         return SecretSyntax.findEncrypted(text);
     }
 
+    /** Returns the names of the secrets of a content that have no value. */
+    public static List<String> listUnset(Coordinate file, Format format, Bytes content) {
+        if (!SecretSyntax.mayHaveEncrypted(content) || !SecretSyntax.hasUnset(TextFile.shown(content)))
+            return List.of();
+        return SecretTransfer.nameSecrets(file, format, content).entrySet().stream()
+                .filter(each -> SecretSyntax.hasUnset(each.getKey()))
+                .map(each -> mask(each.getValue()))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the value with a mask in place of each encrypted value. */
     public static String mask(String value) {
         return replace(value, encrypted -> SecretSyntax.MASK);

@@ -7,6 +7,7 @@ import dev.attune.model.session.ClientFrame;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileService;
+import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.StartFailureService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.rollouts.RestartService;
@@ -32,6 +33,8 @@ final class RestartRows {
                 "StartFailureService.report/2",
                 Set.of(Verb.READ),
                 ServiceMatrix.run(by -> failures.report(by, report)));
+        matrix.row("CrashService.list/3", Set.of(Verb.READ), by -> new CrashService(store, Clock.systemUTC())
+                .list(by, "prod", "orders"));
         matrix.row("StartFailureService.list/3", Set.of(Verb.READ), by -> failures.list(by, "prod", "orders"));
     }
 }

@@ -46,6 +46,7 @@ import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
 import dev.attune.services.history.HistoryCompactor;
 import dev.attune.services.history.HistorySettings;
+import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePage;
 import dev.attune.services.instances.InstanceRegistry;
@@ -151,6 +152,7 @@ final class ServicesTest {
                 Notices.class,
                 RestartService.class,
                 StartFailureService.class,
+                CrashService.class,
                 KeyService.class,
                 FileService.class,
                 PublishService.class,

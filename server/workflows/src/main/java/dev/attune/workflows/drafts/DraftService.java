@@ -168,6 +168,7 @@ public final class DraftService {
                 secret ? SecretSyntax.MASK : entry.value(),
                 entry.type().word(),
                 secret,
+                SecretSyntax.hasUnset(entry.value()) ? true : null,
                 entry.comment(),
                 entry.profile(),
                 entry.start().line(),

@@ -1,5 +1,7 @@
 package dev.attune.workflows.overview;
 
+import dev.attune.api.instances.CrashInfo;
+import dev.attune.api.overview.OverviewResponse;
 import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.config.change.Change;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -22,4 +24,6 @@ public record EnvironmentOverview(
         List<Change> changes,
         List<String> outdated,
         List<PolicyInfo> policies,
-        List<Rejection> rejections) {}
+        List<Rejection> rejections,
+        List<CrashInfo> crashes,
+        List<OverviewResponse.UnsetSecret> unsetSecrets) {}

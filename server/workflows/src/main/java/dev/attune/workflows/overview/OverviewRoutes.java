@@ -72,6 +72,12 @@ public final class OverviewRoutes implements Routes {
                 changes,
                 policies,
                 rejections,
-                RolloutJson.toInfos(overview.latest().stream(), held));
+                RolloutJson.toInfos(overview.latest().stream(), held),
+                overview.environments().stream()
+                        .flatMap(each -> each.crashes().stream())
+                        .toList(),
+                overview.environments().stream()
+                        .flatMap(each -> each.unsetSecrets().stream())
+                        .toList());
     }
 }

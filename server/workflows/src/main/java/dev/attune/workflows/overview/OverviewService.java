@@ -16,6 +16,7 @@ import dev.attune.services.cluster.ClusterStatus;
 import dev.attune.services.files.ApplicationSummaries;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.NameListing;
+import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.FileRolloutStatus;
 import dev.attune.services.instances.InstancePage;
 import dev.attune.services.instances.InstanceService;
@@ -56,6 +57,8 @@ public final class OverviewService {
             RolloutService rollouts,
             InstanceService fleet,
             AbandonedReleases abandoned,
+            CrashService crashes,
+            UnsetSecrets secrets,
             Proposals proposals,
             Supplier<ClusterStatus> cluster) {}
 
@@ -133,7 +136,16 @@ public final class OverviewService {
         List<String> outdated = sources.changes.findOutdated(caller, name, open.changes);
         List<Rejection> rejections = rejections(caller, name);
         return new EnvironmentOverview(
-                name, applications, rules, open.rollouts, open.changes, outdated, policies, rejections);
+                name,
+                applications,
+                rules,
+                open.rollouts,
+                open.changes,
+                outdated,
+                policies,
+                rejections,
+                sources.crashes.list(caller, name, ""),
+                sources.secrets.list(caller, name));
     }
 
     private List<Rejection> rejections(Principal caller, String environment) {

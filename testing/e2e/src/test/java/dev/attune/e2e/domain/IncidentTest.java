@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.process.ProcessResult;
+import dev.attune.harness.rest.RestClient;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +80,22 @@ final class IncidentTest extends SharedNodeFixture {
             ok("rollback b" + to);
             assertThat(ok("get b/shop/a.properties")).isEqualTo(content);
         });
+    }
+
+    @Test
+    void secretWithoutAValue_needsAttention_untilItIsSet() throws Exception {
+        put("h/shop/a.properties", "password={secret}x\n");
+        ok("promote h i");
+        RestClient rest =
+                RestClient.of(node.cli().endpoints()).withToken(node.cli().token());
+
+        assertThat(ok("get i/shop/a.properties")).contains("the secret password is not set");
+        assertThat(rest.json("GET", "/api/v1/attention", "").get("unsetSecrets").findValuesAsText("environment"))
+                .containsExactly("i");
+        ok("set i/shop/a.properties password y");
+        assertThat(ok("get i/shop/a.properties")).doesNotContain("not set");
+        assertThat(rest.json("GET", "/api/v1/attention", "").get("unsetSecrets"))
+                .isEmpty();
     }
 
     @Test

@@ -8,15 +8,18 @@ import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.SafeText;
+import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.SpellChecker;
+import dev.attune.model.text.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
@@ -67,8 +70,21 @@ public final class GetCommand extends BaseCommand {
                     () -> "");
             return 0;
         }
-        print((reveal ? api.reveal(argument.file(), release) : api.content(argument.file(), release)).bytes());
+        byte[] content =
+                (reveal ? api.reveal(argument.file(), release) : api.content(argument.file(), release)).bytes();
+        print(content);
+        warnOfUnsetSecrets(argument.file().file(), Bytes.wrap(content));
         return 0;
+    }
+
+    private void warnOfUnsetSecrets(String file, Bytes content) {
+        if (!SecretSyntax.hasUnset(TextFile.shown(content))) return;
+        ProfileKeys.read(file, Format.of(file), content, ParseLimits.DEFAULT)
+                .orElseGet(() -> Map.of("in " + file, TextFile.shown(content)))
+                .forEach((name, value) -> {
+                    if (SecretSyntax.hasUnset(value))
+                        context.terminal().say("warning: the secret " + name + " is not set");
+                });
     }
 
     private int printKey(FileApi api, String name) {
@@ -80,7 +96,11 @@ public final class GetCommand extends BaseCommand {
                 file.file(), format, Bytes.wrap(api.content(file, number).bytes()));
         String value = findValue(document, name);
         if (!SecretSyntax.findEncrypted(value).isEmpty()) {
-            if (!reveal) throw new IllegalArgumentException(name + " is a secret (expected: --reveal)");
+            if (!reveal)
+                throw new IllegalArgumentException(name
+                        + (SecretSyntax.hasUnset(value)
+                                ? " is a secret that is not set (expected: a value from attune set)"
+                                : " is a secret (expected: --reveal)"));
             boolean common =
                     value.equals(Objects.requireNonNull(document.keys()).get(name));
             value = common

@@ -4,16 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.ApiValues;
+import dev.attune.api.files.FileLocation;
+import dev.attune.api.instances.CrashInfo;
 import dev.attune.api.instances.InstanceList;
 import dev.attune.api.instances.StartFailureInfo;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.UnreachableNodeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -45,7 +50,8 @@ final class InstancePager {
             page.path("instances").forEach(instances::add);
             page.path("unreachable")
                     .forEach(each -> unreachable.put(each.path("node").asText(), each));
-            if (page.has("startFailures")) all.set("startFailures", page.get("startFailures"));
+            for (String field : List.of("startFailures", "crashes"))
+                if (page.has(field)) all.set(field, page.get(field));
             after = page.path("after").asText("");
         } while (!after.isEmpty());
         if (!unreachable.isEmpty()) all.putArray("unreachable").addAll(unreachable.values());
@@ -53,7 +59,17 @@ final class InstancePager {
         UnreachableNodeText.describe(response.body().unreachable()).forEach(context.terminal()::say);
         for (var each : ApiValues.orEmpty(response.body().startFailures()))
             context.terminal().say(describe(each));
+        for (var each : ApiValues.orEmpty(response.body().crashes()))
+            context.terminal().say(describe(each));
         return response;
+    }
+
+    private static String describe(CrashInfo crash) {
+        FileLocation file = crash.location();
+        return crash.died() + " of " + crash.instances() + " instances of " + crash.application()
+                + " died after release " + crash.release() + " of "
+                + FileAddress.show(new Coordinate(file.environment(), file.application(), file.cluster(), file.file()))
+                + ", made at " + TimeFormatter.show(crash.time()) + "\nTo undo it, run: " + crash.undo();
     }
 
     private static String describe(StartFailureInfo failure) {

@@ -3,6 +3,7 @@ package dev.attune.services.notify.event;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
+import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.StartFailure;
 import dev.attune.config.record.Records;
@@ -40,7 +41,7 @@ public final class EventExtractor {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventExtractor.class);
     private static final Pattern SOURCE = Pattern.compile(
-            "\\x00(?:change/|instance/|launch-failure/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|rollout/).*");
+            "\\x00(?:change/|instance/|launch-(?:failure|crash)/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|rollout/).*");
     private static final int NAMES_SHOWN = 5;
     private static final long CRASH_LOOP_MILLIS = 3_600_000;
 
@@ -87,6 +88,7 @@ public final class EventExtractor {
             case "launch-failure" ->
                 readStartFailure(
                         StartFailure.decode(put.value()), previous.map(each -> StartFailure.decode(each.value())));
+            case "launch-crash" -> addCrash(CrashReport.decode(put.value()));
             case "rollout" -> readRollout(put, previous);
             default -> {
                 if (path[1].equals("emergency")) addEmergency(Records.read(put.value(), EmergencyRelease.class));
@@ -209,6 +211,18 @@ public final class EventExtractor {
         found.add(new Occurrence.Plain(
                 create(EventType.START_FAILED, scope, summary, Map.of("instance", failure.instance()))
                         .withMessage("For the cause, run: attune instances " + application)));
+    }
+
+    private void addCrash(CrashReport crash) {
+        Coordinate file = crash.suspect().file();
+        Scope scope = new Scope(file.environment(), List.of(crash.application()), List.of());
+        Map<String, String> labels = Map.of(
+                "file",
+                file.toString(),
+                "release",
+                Long.toString(crash.suspect().release()));
+        found.add(new Occurrence.Plain(create(EventType.INSTANCES_DIED, scope, crash.describe(), labels)
+                .withMessage("To undo it, run: " + crash.toUndoCommand())));
     }
 
     private void readRollout(KeyValue put, Optional<KeyValue> previous) {

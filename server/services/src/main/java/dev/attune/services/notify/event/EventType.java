@@ -28,6 +28,8 @@ public enum EventType {
     RELEASE_REJECTED,
     /** An instance could not start. */
     START_FAILED,
+    /** Most instances of an application died soon after a release. */
+    INSTANCES_DIED,
     /** A policy raised a {@link TuningAlert}. */
     TUNING_ALERT;
 

@@ -1,0 +1,177 @@
+package dev.attune.services.crashes;
+
+import dev.attune.config.instance.CrashReport;
+import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.record.Records;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Release;
+import dev.attune.model.config.ReleaseKind;
+import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.services.crashes.LostConnections.Loss;
+import dev.attune.services.imports.ImportGraph;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstanceQuery;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.policies.PolicyTexts;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores a {@link CrashReport} when most instances of an application stay dead after a release. Each node examines the applications of which it
+ * has lost connections, and does nothing otherwise. Not thread-safe; blocks.
+ */
+public final class CrashDetector {
+    /** The time between two calls of {@link #runRound}. */
+    public static final long ROUND_SECONDS = 5;
+
+    private static final Logger LOG = LoggerFactory.getLogger(CrashDetector.class);
+    // Instances need time to reconnect, and supervisors to replace them.
+    private static final int ROUNDS_TO_CONFIRM = 6;
+    private static final int RELEASES_MAX = 20;
+    private static final long WINDOW_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    private final KeyspaceClient store;
+    private final InstanceDirectory directory;
+    private final LostConnections local;
+    private final Function<Bytes, List<CompletableFuture<Bytes>>> peers;
+    private final Clock clock;
+    private final Map<InstanceScope, Integer> confirmations = new HashMap<>();
+
+    /** @param peers sends a request to {@link LostConnections#respond} on every other node */
+    public CrashDetector(
+            KeyspaceClient store,
+            InstanceDirectory directory,
+            LostConnections local,
+            Function<Bytes, List<CompletableFuture<Bytes>>> peers,
+            Clock clock) {
+        this.store = store;
+        this.directory = directory;
+        this.local = local;
+        this.peers = peers;
+        this.clock = clock;
+    }
+
+    public void runRound() {
+        Set<InstanceScope> applications = local.listApplications();
+        confirmations.keySet().retainAll(applications);
+        for (InstanceScope each : applications) {
+            try {
+                CrashReport found = findCrash(each).orElse(null);
+                // In a crash loop, instances are connected now and then, so one good round does not reset the count.
+                if (found == null) confirmations.computeIfPresent(each, (same, count) -> count > 1 ? count - 1 : null);
+                else if (confirmations.merge(each, 1, Integer::sum) >= ROUNDS_TO_CONFIRM) report(each, found);
+            } catch (AttuneException e) {
+                // While the cluster is unavailable, instances cannot reconnect either.
+                confirmations.remove(each);
+                LOG.debug("event=crashes-not-checked", e);
+            }
+        }
+    }
+
+    private Optional<CrashReport> findCrash(InstanceScope application) {
+        long now = clock.millis();
+        Map<CrashReport.Suspect, Long> suspects = new Transactions(store)
+                .read(ReadLevel.STALE, view -> findSuspects(view, application, now - WINDOW_MILLIS));
+        local.forget(application, loss -> suspects.keySet().stream()
+                .noneMatch(each -> each.timeMillis() <= loss.lostMillis()));
+        List<Loss> losses = new ArrayList<>(local.list(application));
+        if (losses.isEmpty()) return Optional.empty();
+        for (CompletableFuture<Bytes> each : peers.apply(Records.write(application)))
+            losses.addAll(Futures.await(each.thenApply(response -> List.of(Records.read(response, Loss[].class)))
+                    .exceptionally(failure -> List.of())));
+        // This spares listing a large fleet that has lost a few connections, or has reconnected.
+        if (losses.size() <= countVoters(application)) return Optional.empty();
+        FleetView<List<InstanceRecord>> fleet = Futures.await(
+                directory.list(application.environment(), application.application(), ReadLevel.LINEARIZABLE));
+        if (fleet.unknown() > 0) return Optional.empty();
+        Map<String, Long> connected = new HashMap<>();
+        for (InstanceRecord each : fleet.value())
+            if (each.votes()) connected.merge(each.spec().id(), each.connectedMillis(), Math::min);
+        List<CrashReport> reports = new ArrayList<>();
+        suspects.forEach((suspect, current) -> {
+            CrashTally tally = CrashTally.count(suspect, losses, connected);
+            if (tally.isMost())
+                reports.add(
+                        new CrashReport(application.application(), suspect, tally.died(), tally.instances(), current));
+        });
+        return reports.stream().max(Comparator.comparingInt(CrashReport::died).thenComparingLong(each -> each.suspect()
+                .timeMillis()));
+    }
+
+    private int countVoters(InstanceScope application) {
+        var selection = InstanceDirectory.Selection.of(application.environment(), application.application());
+        return Futures.await(directory.query(selection, new InstanceQuery.Ids(), ReadLevel.STALE)).value().stream()
+                .flatMap(part -> part.result().voting().values().stream())
+                .mapToInt(List::size)
+                .sum();
+    }
+
+    /** Returns the recent releases that the application reads and no rollback has followed, each with the current release of its file. */
+    private static Map<CrashReport.Suspect, Long> findSuspects(
+            StoreView view, InstanceScope application, long sinceMillis) {
+        ImportGraph graph = new ImportGraph(view, application.environment());
+        Map<CrashReport.Suspect, Long> suspects = new LinkedHashMap<>();
+        graph.findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()))
+                .forEach((file, pointer) -> {
+                    // A rollout in progress judges its instances itself.
+                    if (pointer.timeMillis() < sinceMillis || pointer.findRollout() != 0 || PolicyTexts.isPolicy(file))
+                        return;
+                    long number = pointer.stable();
+                    for (int i = 0; i < RELEASES_MAX && number > 0; i++) {
+                        Release release = graph.readRelease(file, number)
+                                .map(StoredRelease::release)
+                                .orElse(null);
+                        if (release == null
+                                || release.timeMillis() < sinceMillis
+                                || release.kind() == ReleaseKind.ROLLBACK) return;
+                        if (release.kind() != ReleaseKind.TUNING)
+                            suspects.put(
+                                    new CrashReport.Suspect(file, number, release.timeMillis(), release.parent() == 0),
+                                    pointer.stable());
+                        number = release.parent();
+                    }
+                });
+        return suspects;
+    }
+
+    /** Of several nodes that notice the same crash, only one stores it. */
+    private void report(InstanceScope application, CrashReport report) {
+        Bytes key = CrashReport.key(application);
+        Optional<KeyValue> stored = store.one(key, ReadLevel.LINEARIZABLE);
+        boolean known = stored.filter(
+                        each -> CrashReport.decode(each.value()).suspect().timeMillis()
+                                >= report.suspect().timeMillis())
+                .isPresent();
+        Compare unchanged =
+                Compare.modRevisionIs(key, stored.map(KeyValue::modRevision).orElse(0L));
+        if (!known
+                && store.run(new Operation.Txn(
+                                List.of(unchanged), List.of(Operation.Put.of(key, Records.write(report))), List.of()))
+                        .succeeded())
+            LOG.warn("event=instances-died detail=\"{}\" undo=\"{}\"", report.describe(), report.toUndoCommand());
+        local.forget(application, any -> true);
+        confirmations.remove(application);
+    }
+}

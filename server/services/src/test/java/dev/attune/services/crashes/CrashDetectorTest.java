@@ -1,0 +1,180 @@
+package dev.attune.services.crashes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.access.Principal;
+import dev.attune.api.files.FileLocation;
+import dev.attune.api.instances.CrashInfo;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.rollout.RestartScope;
+import dev.attune.rollout.agent.ClientTraits;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.auth.Callers;
+import dev.attune.services.instances.CrashService;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstanceRegistry;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.publish.PublishService;
+import dev.attune.services.publish.WriteOptions;
+import dev.attune.services.rollouts.Voters;
+import dev.attune.services.settings.SettingsService;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Five instances, whose connections alternate between two nodes, have just got a release of a file that they import. */
+final class CrashDetectorTest {
+    private static final Coordinate SHARED = new Coordinate("prod", "infra", "default", "cache.properties");
+    private static final Principal ADMIN = Callers.administrator("ada");
+    private static final WriteOptions WHY = WriteOptions.because("");
+
+    private Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
+    private final StoreKeyspace keyspace = new StoreKeyspace();
+    private final KeyspaceClient store = new KeyspaceClient(keyspace);
+    private final PublishService files = FileServices.create(keyspace, clock).publisher();
+    private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
+    private final List<LostConnections> nodes = List.of(new LostConnections(clock), new LostConnections(clock));
+    private final CrashDetector detector = new CrashDetector(
+            store,
+            directory,
+            nodes.get(0),
+            request -> List.of(CompletableFuture.completedFuture(nodes.get(1).respond(request))),
+            clock);
+    private List<Connection> fleet = List.of();
+
+    private record Connection(InstanceRegistry.Entry entry, Voters.Seat seat) {
+        void lose() {
+            entry.left();
+            seat.left();
+        }
+    }
+
+    @BeforeEach
+    void release() {
+        files.publish(ADMIN, SHARED, Bytes.utf8("mb=1"), WHY);
+        new SettingsService(store, new Audit(clock))
+                .put(ADMIN, "prod", "infra", SHARED.file(), new FileSettings(true, "", List.of(), ""));
+        files.publish(
+                ADMIN,
+                new Coordinate("prod", "orders", "default", "a.properties"),
+                Bytes.utf8("attune.import=infra/cache.properties"),
+                WHY);
+        pass(5);
+        fleet = connect("a", 5, true);
+        pass(5);
+        files.set(ADMIN, SHARED, "mb", "512", WHY);
+        pass(5);
+    }
+
+    @AfterEach
+    void close() {
+        keyspace.close();
+    }
+
+    @SuppressWarnings("NullAway") // Nothing uses the subscription.
+    private List<Connection> connect(String prefix, int count, boolean newProcess) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> {
+                    InstanceSpec spec = InstanceSpec.of(prefix + i, "prod", "orders");
+                    Voters voters = nodes.get(i % 2)
+                            .inFrontOf(Voters.NONE)
+                            .with(new ClientTraits(RestartScope.ALL, newProcess));
+                    return new Connection(
+                            directory.local().joined(ADMIN, spec, Set.of(), true), voters.joined(spec, null));
+                })
+                .toList();
+    }
+
+    private List<CrashInfo> pass(int seconds) {
+        for (long passed = 0; passed < seconds; passed += CrashDetector.ROUND_SECONDS) {
+            now = now.plusSeconds(CrashDetector.ROUND_SECONDS);
+            detector.runRound();
+        }
+        return new CrashService(store, clock).list(ADMIN, "prod", "");
+    }
+
+    @Test
+    void majorityThatDies_isReported_untilTheRollback() {
+        fleet.subList(0, 2).forEach(Connection::lose);
+        assertThat(pass(60)).isEmpty();
+        fleet.get(2).lose();
+
+        assertThat(pass(60))
+                .containsExactly(new CrashInfo(
+                        "orders",
+                        new FileLocation("prod", "infra", "default", SHARED.file()),
+                        2,
+                        "2030-01-01T00:00:10Z",
+                        3,
+                        5,
+                        "attune rollback prod/orders --to 2030-01-01T00:00:10Z --shared"));
+        files.rollback(ADMIN, SHARED, 1, WHY);
+        fleet.forEach(Connection::lose);
+        assertThat(pass(60)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void instancesThatAreBackAtOnce_areReportedOnlyInACrashLoop(boolean newProcess) {
+        for (int i = 0; i < 6; i++) {
+            fleet.forEach(Connection::lose);
+            fleet = connect("a", 5, newProcess);
+            pass(10);
+        }
+        assertThat(pass(5)).hasSize(newProcess ? 1 : 0);
+    }
+
+    @Test
+    void orderlyStop_isNoCrash() {
+        for (Connection each : fleet) {
+            each.lose();
+            each.seat.departed();
+        }
+        assertThat(pass(120)).isEmpty();
+    }
+
+    @Test
+    void rollingDeploymentThatKillsInstances_isNoCrash() {
+        for (int i = 0; i < 5; i++) {
+            fleet.get(i).lose();
+            pass(60);
+            connect("b" + i, 1, true);
+        }
+        assertThat(pass(60)).isEmpty();
+    }
+
+    @Test
+    void shortOutages_areNoCrash() {
+        for (int i = 0; i < 3; i++) {
+            fleet.forEach(Connection::lose);
+            pass(20);
+            fleet = connect("a", 5, false);
+            pass(130);
+        }
+        assertThat(pass(5)).isEmpty();
+    }
+
+    @Test
+    void deathLongAfterTheRelease_isNotBlamedOnIt() {
+        pass(900);
+        fleet.forEach(Connection::lose);
+        assertThat(pass(60)).isEmpty();
+        assertThat(nodes.get(0).listApplications()).isEmpty();
+    }
+}

@@ -92,6 +92,8 @@ public final class Participation<S> {
 
         boolean staged;
         boolean committed;
+        // Whether this process has asked for a restart. A later update can hide the key that needs it.
+        boolean awaitsRestart;
         // The last directive that the instance abstained from while it was starting.
         Directive.@Nullable Kind abstained;
     }
@@ -173,7 +175,7 @@ public final class Participation<S> {
     }
 
     private List<Act<S>> restart(Talk<S> talk, Directive directive) {
-        if (!directive.restarts().includes(restartNeed)) return commit(talk, directive);
+        if (!talk.awaitsRestart && !directive.restarts().includes(restartNeed)) return commit(talk, directive);
         stopping = true;
         return List.of(new Act.Restart<>(directive.rollout()));
     }
@@ -249,7 +251,7 @@ public final class Participation<S> {
         List<Act<S>> acts = new ArrayList<>();
         forget(talk, directive.rollout(), acts);
         talk.committed = true;
-        if (waitsForRestart(directive)) acts.addAll(say(directive, Answer.Kind.RESTART_NEEDED, ""));
+        if (waitsForRestart(directive)) acts.addAll(requestRestart(talk, directive));
         else if (!failed.isEmpty()) acts.addAll(say(directive, Answer.Kind.FAILED, failed));
         else if (!refusal.isEmpty()) acts.addAll(say(directive, Answer.Kind.REJECTED, refusal));
         else if (!vetoed.isEmpty()) acts.addAll(say(directive, Answer.Kind.REJECTED, vetoed));
@@ -267,11 +269,16 @@ public final class Participation<S> {
         String trouble = failed.isEmpty() ? vetoed : failed;
         // An abort always succeeds: before the switch, a rejection concerns a state unrelated to this rollout.
         if (directive.kind() == Directive.Kind.REVERT && waitsForRestart(directive))
-            acts.addAll(say(directive, Answer.Kind.RESTART_NEEDED, ""));
+            acts.addAll(requestRestart(talk, directive));
         else if (directive.kind() == Directive.Kind.ABORT || trouble.isEmpty())
             acts.addAll(say(directive, Answer.Kind.REVERTED, ""));
         else acts.addAll(say(directive, Answer.Kind.FAILED, trouble));
         return acts;
+    }
+
+    private List<Act<S>> requestRestart(Talk<S> talk, Directive directive) {
+        talk.awaitsRestart = restartNeed != RestartScope.SUPERVISED;
+        return say(directive, Answer.Kind.RESTART_NEEDED, "");
     }
 
     private void forget(Talk<S> talk, long rollout, List<Act<S>> acts) {

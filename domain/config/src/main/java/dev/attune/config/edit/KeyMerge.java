@@ -9,7 +9,10 @@ import dev.attune.model.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -36,6 +39,10 @@ public final class KeyMerge {
         Stream<Name> names() {
             return Stream.concat(set.keySet().stream(), removed.stream());
         }
+
+        boolean touches(Name name) {
+            return names().anyMatch(name::overlaps);
+        }
     }
 
     private KeyMerge() {}
@@ -43,14 +50,63 @@ public final class KeyMerge {
     /** Returns the content with both edits, or empty if they overlap or cannot be merged exactly. */
     public static Optional<Bytes> merge(Document base, Document mine, Document theirs) {
         if (theirs.bytes().equals(base.bytes())) return Optional.of(mine.bytes());
-        if (Stream.of(base, mine, theirs).anyMatch(each -> each.keys() == null || each.format() != base.format()))
-            return Optional.empty();
+        if (!areComparable(base, mine, theirs)) return Optional.empty();
         Map<Name, Value> original = listValues(base);
         Side one = compare(original, mine);
         Side other = compare(original, theirs);
         if (!isAffordable(one) && !isAffordable(other)) return Optional.empty();
-        if (one.names().anyMatch(name -> other.names().anyMatch(name::overlaps))) return Optional.empty();
+        if (one.names().anyMatch(other::touches)) return Optional.empty();
         return copyEdits(base, one, theirs).or(() -> copyEdits(base, other, mine));
+    }
+
+    /**
+     * Returns whether two edits change the same key, or cannot be compared by keys.
+     *
+     * @param named keys that count as changed in {@code mine} although they may keep their value
+     */
+    public static boolean overlaps(Document base, Document mine, List<KeyEdit> named, Document theirs) {
+        if (!areComparable(base, mine, theirs)) return true;
+        Map<Name, Value> original = listValues(base);
+        Side one = compare(original, mine);
+        Side other = compare(original, theirs);
+        if (!isAffordable(one) && !isAffordable(other)) return true;
+        return Stream.concat(
+                        one.names(),
+                        named.stream()
+                                .map(each -> new Name(Objects.requireNonNullElse(each.profile(), ""), each.key())))
+                .anyMatch(other::touches);
+    }
+
+    /**
+     * Returns {@code target} with the changes from {@code base} to {@code next}, except in the keys that it has changed itself. Unlike
+     * {@link #merge}, this may omit an edited comment. The result is empty if the keys cannot be set.
+     */
+    public static Optional<Bytes> carry(Document base, Document next, Document target) {
+        if (next.bytes().equals(base.bytes())) return Optional.of(target.bytes());
+        Optional<Bytes> exact = merge(base, next, target);
+        if (exact.isPresent() || !areComparable(base, next, target)) return exact;
+        Map<Name, Value> original = listValues(base);
+        Side all = compare(original, next);
+        if (!isAffordable(all)) return Optional.empty();
+        Side own = compare(original, target);
+        all.set.keySet().removeIf(own::touches);
+        Side free = new Side(
+                next,
+                all.set,
+                all.removed.stream().filter(each -> !own.touches(each)).toList());
+        return tryEditing(() -> setKeys(free, target));
+    }
+
+    /** Returns whether two edits, each given by the contents before and after it, set and remove the same keys. */
+    public static boolean isSameEdit(Document base, Document edited, Document otherBase, Document otherEdited) {
+        if (!areComparable(base, edited, otherBase) || !areComparable(base, edited, otherEdited)) return false;
+        Side one = compare(listValues(base), edited);
+        Side other = compare(listValues(otherBase), otherEdited);
+        return one.set.equals(other.set) && Set.copyOf(one.removed).equals(Set.copyOf(other.removed));
+    }
+
+    private static boolean areComparable(Document base, Document one, Document other) {
+        return Stream.of(base, one, other).allMatch(each -> each.keys() != null && each.format() == base.format());
     }
 
     private static boolean isAffordable(Side side) {
@@ -61,13 +117,21 @@ public final class KeyMerge {
 
     private static Optional<Bytes> copyEdits(Document base, Side side, Document target) {
         if (!isAffordable(side)) return Optional.empty();
+        return tryEditing(
+                () -> isEquivalent(replay(side, base), side.content) ? setKeys(side, target) : Optional.empty());
+    }
+
+    private static Optional<Bytes> setKeys(Side side, Document target) {
+        Map<Name, Value> expected = listValues(target);
+        side.removed.forEach(expected::remove);
+        expected.putAll(side.set);
+        Document merged = replay(side, target);
+        return listValues(merged).equals(expected) ? Optional.of(merged.bytes()) : Optional.empty();
+    }
+
+    private static Optional<Bytes> tryEditing(Supplier<Optional<Bytes>> edit) {
         try {
-            if (!isEquivalent(replay(side, base), side.content)) return Optional.empty();
-            Map<Name, Value> expected = listValues(target);
-            side.removed.forEach(expected::remove);
-            expected.putAll(side.set);
-            Document merged = replay(side, target);
-            return listValues(merged).equals(expected) ? Optional.of(merged.bytes()) : Optional.empty();
+            return edit.get();
         } catch (AttuneException e) {
             if (e.code() == ErrorCode.OVERLOADED) throw e;
             return Optional.empty();

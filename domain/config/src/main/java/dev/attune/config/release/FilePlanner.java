@@ -15,9 +15,12 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +53,7 @@ public final class FilePlanner {
             Coordinate file, Optional<Pointer> present, Content text, TxnAttachments bound, ReleaseMetadata metadata) {
         Pointer done = present.filter(each -> isDone(each, text, metadata)).orElse(null);
         if (done != null && !bound.changesFormat()) {
-            requireFree(file, done);
+            if (metadata.rollout() != ReleaseMetadata.WAITING) requireFree(file, done);
             return new FilePlan.Unchanged(done.stable());
         }
         checkBase(file, present, metadata);
@@ -236,9 +239,8 @@ public final class FilePlanner {
                             + " of " + file + ". All other instances have release " + pointer.stable()
                             + " now, which would be undone (expected: set the rule again with a text made from release "
                             + pointer.stable() + ", or promote with force)");
-        Promotion promotion = new Promotion(release.number(), pointer.stable(), metadata.timeMillis());
         TxnAttachments recorded =
-                also.with(Operation.Put.of(Promotion.key(file, release.number()), promotion.encode()));
+                also.with(Promotion.plan(file, release.number(), pointer.stable(), metadata.timeMillis()));
         return moved(file, pointer, release.number(), release.sha256(), without(pointer, gone), recorded, metadata);
     }
 
@@ -277,7 +279,7 @@ public final class FilePlanner {
 
     /** Fails with {@code FAILED_PRECONDITION} if a rollout has locked the file, and with {@code OVERLOADED} if a write has. */
     public static void requireFree(Coordinate file, Pointer pointer) {
-        RolloutLock hold = pointer.hold();
+        RolloutLock hold = pointer.second() != null ? pointer.second() : pointer.hold();
         if (hold == null) return;
         if (hold.isOfWrite()) throw refuseAsBusy();
         throw new AttuneException(
@@ -300,36 +302,74 @@ public final class FilePlanner {
     }
 
     /**
-     * Moves a file's pointer for a rollout: changes the stable release or the cohort, or locks or unlocks the file.
-     * Fails with {@code CONFLICT} if another rollout holds the lock.
+     * Moves a file's pointer for a rollout. Fails with {@code CONFLICT} if the rollout has lost its lock, or locks a file that is not free.
      *
      * @param metadata names the rollout
      */
-    public FilePlan.Move moveHeld(
-            Coordinate file, Pointer pointer, Placed placed, TxnAttachments also, ReleaseMetadata metadata) {
-        RolloutLock present = pointer.hold();
-        RolloutLock owner = present == null ? placed.hold() : present;
-        if (owner == null || owner.rollout() != metadata.rollout())
+    public static FilePlan.Move moveHeld(Coordinate file, Pointer read, Pointer next, ReleaseMetadata metadata) {
+        if ((read.hold() == null ? next : read).findLock(metadata.rollout()).isEmpty())
             throw new AttuneException(
                     ErrorCode.CONFLICT, file + " is not held by rollout " + metadata.rollout() + " any longer.");
-        Pointer moved = new Pointer(
-                placed.stable(),
-                pointer.latest(),
-                placed.sha256(),
-                metadata.author(),
-                metadata.timeMillis(),
-                0,
-                // As with any deletion, no rule outlives the file.
-                placed.stable() == 0 && placed.hold() == null ? List.of() : pointer.gray(),
-                placed.hold());
-        Operation put = Operation.Put.of(FileKeys.pointer(file), moved.encode());
-        return new FilePlan.Move(guarded(file, Optional.of(pointer), also, List.of(put)), placed.stable());
+        return new FilePlan.Move(settle(file, read, next.movedBy(metadata, next.latest())), next.stable());
+    }
+
+    /** Returns the pointer that a planned write stores. */
+    public static Pointer readPlanned(Operation.Put pointer) {
+        return Pointer.decode(pointer.value(), 0);
     }
 
     /** Adds a lock to the planned write of a pointer. */
     public static Operation lock(Operation.Put pointer, RolloutLock lock) {
         return Operation.Put.of(
-                pointer.key(), Pointer.decode(pointer.value(), 0).withHold(lock).encode());
+                pointer.key(), readPlanned(pointer).withLock(lock).encode());
+    }
+
+    /**
+     * Extends the plan of a release, so that the other versions of its file are replaced by their copies whenever it becomes current.
+     *
+     * @param origin the pointer to which a rollback returns
+     * @param plan that of a new release, or of the release of a canary rule
+     */
+    public static FilePlan merge(
+            Coordinate file, Pointer origin, FilePlan plan, List<MergedCopy> copies, ReleaseMetadata metadata) {
+        Operation.Txn txn = plan.transaction();
+        List<Operation> writes = new ArrayList<>(txn.then());
+        Bytes key = FileKeys.pointer(file);
+        Operation.Put put = (Operation.Put) writes.stream()
+                .filter(each -> each instanceof Operation.Put one && one.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+        Pointer planned = readPlanned(put);
+        long own = plan instanceof FilePlan.Publish ? planned.latest() : planned.stable();
+        String sha256 = plan instanceof FilePlan.Publish made ? made.release().sha256() : planned.sha256();
+        Set<Compare> compares = new LinkedHashSet<>(txn.compares());
+        Map<Long, Long> numbers = new TreeMap<>();
+        for (MergedCopy each : copies) numbers.put(each.source().number(), planned.latest() + 1 + numbers.size());
+        RolloutLock lock = new RolloutLock(
+                metadata.rollout() == 0 ? RolloutLock.FIRST_WRITE : metadata.rollout(),
+                own,
+                origin.stable(),
+                Cohort.NOBODY,
+                numbers);
+        for (MergedCopy each : copies) {
+            StoredRelease copy = each.toRelease(lock, origin, metadata.timeMillis());
+            writes.add(
+                    writes.indexOf(put),
+                    Operation.Put.of(FileKeys.release(file, copy.release().number()), copy.encode()));
+            compares.addAll(each.checked().compares());
+        }
+        List<GrayRule> rules =
+                origin.gray().stream().filter(each -> each.release() != own).toList();
+        Pointer next = origin.with(origin.stable(), planned.latest() + copies.size(), origin.sha256(), rules, metadata);
+        for (RolloutLock each : origin.locks()) next = next.withLock(each);
+        next = next.withLock(lock);
+        if (metadata.rollout() == 0)
+            next = next.switchChange(lock.rollout(), true, number -> sha256).withoutLock(lock.rollout());
+        writes.set(writes.indexOf(put), Operation.Put.of(key, next.encode()));
+        Operation.Txn all = new Operation.Txn(List.copyOf(compares), writes, txn.otherwise());
+        return plan instanceof FilePlan.Publish made
+                ? new FilePlan.Publish(all, made.release(), made.open())
+                : new FilePlan.Move(all, own);
     }
 
     /** Returns the transaction that locks, unlocks or undoes a write that has passed the gate. */
@@ -337,15 +377,6 @@ public final class FilePlanner {
         Operation put = Operation.Put.of(FileKeys.pointer(file), next.encode());
         return guarded(file, Optional.of(read), TxnAttachments.NOTHING, List.of(put));
     }
-
-    /**
-     * The state to which a rollout moves a file's pointer.
-     *
-     * @param stable the release that is current for all instances; 0 for none
-     * @param sha256 the digest of its content; empty for none
-     * @param hold the rollout's new lock; null to unlock the file
-     */
-    public record Placed(long stable, String sha256, @Nullable RolloutLock hold) {}
 
     private static FilePlan release(
             Coordinate file,
@@ -365,11 +396,9 @@ public final class FilePlanner {
         List<GrayRule> gray = present.map(Pointer::gray).orElse(List.of());
         Pointer moved = new Pointer(number, number, sha256, metadata.author(), metadata.timeMillis(), 0, gray);
         if (metadata.rollout() != 0) {
-            String before = present.map(Pointer::sha256).orElse("");
-            RolloutLock hold = metadata.rollout() == ReleaseMetadata.WAITING
-                    ? present.map(Pointer::hold).orElse(null)
-                    : RolloutLock.of(metadata.rollout(), number, stable);
-            moved = new Pointer(stable, number, before, metadata.author(), metadata.timeMillis(), 0, gray, hold);
+            moved = present.orElse(new Pointer(0, number, "", "", 0, 0)).movedBy(metadata, number);
+            if (metadata.rollout() != ReleaseMetadata.WAITING)
+                moved = moved.withLock(RolloutLock.of(metadata.rollout(), number, stable));
         }
         Bytes record = new StoredRelease(
                         release,

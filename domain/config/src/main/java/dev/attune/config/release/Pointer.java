@@ -13,8 +13,12 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param timeMillis the time of that move, in epoch milliseconds
  * @param revision the store revision of that move, which the next move compares
  * @param gray the canary rules, in order; empty for none
- * @param hold the lock of a write or rollout in progress, or null. While it is set, only its holder may move the pointer
+ * @param hold the lock of a write or rollout in progress, or null
+ * @param second the lock of a change of other keys that started during the rollout of {@code hold}, or null. Each of the two can be applied,
+ *     undone and ended without the other
  */
 public record Pointer(
         long stable,
@@ -38,13 +44,15 @@ public record Pointer(
         long timeMillis,
         long revision,
         List<GrayRule> gray,
-        @Nullable RolloutLock hold) {
+        @Nullable RolloutLock hold,
+        @Nullable RolloutLock second) {
     /** The maximum number of canary rules of a file. */
     public static final int GRAY_MAX = 32;
 
     private static final int FORM = 1;
     private static final int FORM_WITH_RULES = 2;
     private static final int FORM_HELD = 3;
+    private static final int FORM_WITH_COPIES = 4;
     private static final Audience NOBODY = new Audience(Set.of(), List.of(), Map.of(), 0);
 
     /** A pointer without gray rules. */
@@ -61,10 +69,25 @@ public record Pointer(
             long timeMillis,
             long revision,
             List<GrayRule> gray) {
-        this(stable, latest, sha256, author, timeMillis, revision, gray, null);
+        this(stable, latest, sha256, author, timeMillis, revision, gray, null, null);
+    }
+
+    /** Creates a pointer with at most one lock. */
+    public Pointer(
+            long stable,
+            long latest,
+            String sha256,
+            String author,
+            long timeMillis,
+            long revision,
+            List<GrayRule> gray,
+            @Nullable RolloutLock hold) {
+        this(stable, latest, sha256, author, timeMillis, revision, gray, hold, null);
     }
 
     public Pointer {
+        if (hold == null && second != null)
+            throw new IllegalArgumentException("hold: none (expected: a lock before the second)");
         gray = List.copyOf(gray);
         if (gray.size() > GRAY_MAX) throw new IllegalArgumentException(describeExcess(gray));
         if (latest < 1) throw new IllegalArgumentException("latest: " + latest + " (expected: >= 1)");
@@ -83,14 +106,72 @@ public record Pointer(
         return stable == 0;
     }
 
-    /** Returns this pointer with another lock; null for none. */
-    public Pointer withHold(@Nullable RolloutLock lock) {
-        return new Pointer(stable, latest, sha256, author, timeMillis, revision, gray, lock);
+    /** Returns the locks, oldest first. */
+    public List<RolloutLock> locks() {
+        if (hold == null) return List.of();
+        return second == null ? List.of(hold) : List.of(hold, second);
     }
 
-    /** Returns this pointer unlocked at an earlier release, or at 0 for a file that did not exist. No canary rule outlives its file. */
-    public Pointer returnTo(long release, String itsSha256) {
-        return new Pointer(release, latest, itsSha256, author, timeMillis, revision, release == 0 ? List.of() : gray);
+    /** Returns the lock of this write or rollout. */
+    public Optional<RolloutLock> findLock(long number) {
+        return locks().stream().filter(each -> each.rollout() == number).findFirst();
+    }
+
+    /** Returns this pointer with one more lock, or with a lock in place of that with the same number. */
+    public Pointer withLock(RolloutLock lock) {
+        if (hold == null || hold.rollout() == lock.rollout()) return withLocks(lock, second);
+        if (second != null && second.rollout() != lock.rollout())
+            throw new IllegalStateException("locks: 3 (expected: <= 2)");
+        return withLocks(hold, lock);
+    }
+
+    /** Returns this pointer without a lock, whose change stays as it is. No canary rule outlives its file. */
+    public Pointer withoutLock(long number) {
+        if (second != null) return withLocks(second.rollout() == number ? hold : second.retainCopies(gray), null);
+        return new Pointer(stable, latest, sha256, author, timeMillis, revision, stable == 0 ? List.of() : gray);
+    }
+
+    private Pointer withLocks(@Nullable RolloutLock first, @Nullable RolloutLock next) {
+        return new Pointer(stable, latest, sha256, author, timeMillis, revision, gray, first, next);
+    }
+
+    /**
+     * Returns this pointer with the change of a lock applied to every version, or undone in every version.
+     *
+     * @param hashes returns the digest of a release; called only if another one becomes current
+     */
+    public Pointer switchChange(long number, boolean applied, LongFunction<String> hashes) {
+        RolloutLock lock = findLock(number).orElseThrow();
+        LongUnaryOperator next = applied ? lock::apply : lock::undo;
+        long current = next.applyAsLong(stable);
+        if (current == stable) return this;
+        return new Pointer(
+                current,
+                latest,
+                current == 0 ? "" : hashes.apply(current),
+                author,
+                timeMillis,
+                revision,
+                gray.stream()
+                        .map(each -> new GrayRule(
+                                each.name(), each.audience(), next.applyAsLong(each.release()), each.salt()))
+                        .toList(),
+                hold == null || hold.rollout() == number ? hold : hold.replaceReleases(next),
+                second == null ? null : second.follow(current));
+    }
+
+    /** Returns this pointer without the locks of these writes and rollouts, and with their changes undone or left as they are. */
+    public Pointer endChanges(Set<Long> numbers, boolean undone, LongFunction<String> hashes) {
+        Pointer next = this;
+        for (RolloutLock each : locks())
+            if (numbers.contains(each.rollout()))
+                next = (undone ? next.switchChange(each.rollout(), false, hashes) : next).withoutLock(each.rollout());
+        return next;
+    }
+
+    /** Returns this pointer and its locks, with the author and time of {@code metadata}. */
+    Pointer movedBy(ReleaseMetadata metadata, long newLatest) {
+        return new Pointer(stable, newLatest, sha256, metadata.author(), metadata.timeMillis(), 0, gray, hold, second);
     }
 
     /** Returns a moved pointer, with the author and time of {@code metadata}. */
@@ -105,11 +186,11 @@ public record Pointer(
 
     /**
      * Returns the release that an instance gets, or 0 for none: that of the first matching canary rule, else the
-     * rollout's release if the instance is in its cohort, else the stable release.
+     * stable release. In the cohort of a rollout, it is that version with the rollout's change.
      */
     public long releaseFor(InstanceSpec instance) {
-        return findCanaryRelease(instance)
-                .orElse(hold != null && hold.cohort().contains(instance) ? hold.release() : stable);
+        long version = findCanaryRelease(instance).orElse(stable);
+        return hold != null && hold.cohort().contains(instance) ? hold.apply(version) : version;
     }
 
     /** Returns the release of the first canary rule that matches an instance. */
@@ -126,7 +207,9 @@ public record Pointer(
 
     /** Returns whether every instance gets the same release from both pointers. */
     public boolean servesSameAs(Pointer other) {
-        return stable == other.stable && gray.equals(other.gray) && !hasCohort() && !other.hasCohort();
+        return stable == other.stable
+                && gray.equals(other.gray)
+                && ((!hasCohort() && !other.hasCohort()) || Objects.equals(hold, other.hold));
     }
 
     private boolean hasCohort() {
@@ -143,22 +226,29 @@ public record Pointer(
         Set<Long> numbers = new LinkedHashSet<>();
         if (stable > 0) numbers.add(stable);
         for (GrayRule rule : gray) numbers.add(rule.release());
-        if (hold != null && hold.release() > 0) numbers.add(hold.release());
-        if (hold != null && hold.former() > 0) numbers.add(hold.former());
+        for (RolloutLock each : locks()) {
+            if (each.release() > 0) numbers.add(each.release());
+            if (each.former() > 0) numbers.add(each.former());
+            numbers.addAll(each.copies().keySet());
+            numbers.addAll(each.copies().values());
+        }
         return numbers;
     }
 
     /** Returns the stored form, which omits the revision. */
     public Bytes encode() {
+        boolean copies = second != null || (hold != null && !hold.copies().isEmpty());
         Encoder out = new Encoder(96)
-                .byteValue(hold != null ? FORM_HELD : gray.isEmpty() ? FORM : FORM_WITH_RULES)
+                .byteValue(
+                        copies ? FORM_WITH_COPIES : hold != null ? FORM_HELD : gray.isEmpty() ? FORM : FORM_WITH_RULES)
                 .varint(stable)
                 .varint(latest)
                 .bytes(HexFormat.of().parseHex(sha256))
                 .text(author)
                 .varint(timeMillis);
-        if (hold != null) hold.write(GrayCodec.write(out, gray));
-        else if (!gray.isEmpty()) GrayCodec.write(out, gray);
+        if (hold != null || !gray.isEmpty()) GrayCodec.write(out, gray);
+        if (copies) locks().forEach(each -> each.writeWithCopies(out));
+        else if (hold != null) hold.write(out);
         return out.toBytes();
     }
 
@@ -179,7 +269,8 @@ public record Pointer(
                 timeMillis,
                 revision,
                 rules,
-                hold == null ? null : hold.with(Cohort.NOBODY));
+                hold == null ? null : hold.with(Cohort.NOBODY),
+                second);
     }
 
     /** Returns the stored size of the canary rules and the rollout lock, which can list thousands of instances. */
@@ -198,8 +289,8 @@ public record Pointer(
     static Pointer decode(Bytes stored, long revision) {
         Decoder in = new Decoder(stored);
         int form = in.byteValue();
-        if (form < FORM || form > FORM_HELD)
-            throw new MalformedException("pointer form: " + form + " (expected: 1..3)");
+        if (form < FORM || form > FORM_WITH_COPIES)
+            throw new MalformedException("pointer form: " + form + " (expected: 1..4)");
         try {
             long stable = in.varint();
             long latest = in.varint();
@@ -207,6 +298,17 @@ public record Pointer(
             String author = in.text();
             long timeMillis = in.varint();
             List<GrayRule> gray = form == FORM ? List.of() : GrayCodec.read(in);
+            if (form == FORM_WITH_COPIES)
+                return new Pointer(
+                        stable,
+                        latest,
+                        sha256,
+                        author,
+                        timeMillis,
+                        revision,
+                        gray,
+                        RolloutLock.readWithCopies(in),
+                        in.remaining() > 0 ? RolloutLock.readWithCopies(in) : null);
             RolloutLock hold = form == FORM_HELD ? RolloutLock.read(in) : null;
             return new Pointer(stable, latest, sha256, author, timeMillis, revision, gray, hold);
         } catch (IllegalArgumentException e) {

@@ -6,10 +6,11 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * Records that the release of a gray rule became current. A promotion writes no release, so nothing else shows this.
+ * Records that the release of a gray rule, or a {@link MergedCopy}, became current. A promotion writes no release, so nothing else shows this.
  *
  * @param replaced the release that was current before
  * @param timeMillis epoch milliseconds
@@ -27,6 +28,11 @@ public record Promotion(long release, long replaced, long timeMillis) {
     private static String folder(Coordinate file) {
         return "promotion/" + file.environment() + "/" + file.application() + "/" + file.cluster() + "/"
                 + Names.toSegment(file.file()) + "/";
+    }
+
+    /** Returns the write that records that a release has become current. */
+    public static Operation plan(Coordinate file, long release, long replaced, long timeMillis) {
+        return Operation.Put.of(key(file, release), new Promotion(release, replaced, timeMillis).encode());
     }
 
     public Bytes encode() {

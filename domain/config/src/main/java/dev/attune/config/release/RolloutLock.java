@@ -2,6 +2,11 @@ package dev.attune.config.release;
 
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The lock of a rollout or of an open checked write on a file, with the release that it delivers and the instances that already get it.
@@ -10,12 +15,19 @@ import dev.attune.model.wire.Encoder;
  * @param release the release being delivered; 0 if the file is being deleted
  * @param former the previously current release, which a rollback restores; 0 for none
  * @param cohort the instances that get the release before all others; may be empty
+ * @param copies maps each other version of the file, such as the release of a canary rule, to its copy with this change
  */
-public record RolloutLock(long rollout, long release, long former, Cohort cohort) {
+public record RolloutLock(long rollout, long release, long former, Cohort cohort, Map<Long, Long> copies) {
     /** The numbers of checked writes start here. Those of rollouts count from 1. */
     public static final long FIRST_WRITE = 1L << 40;
 
+    /** Creates the lock of a file that has no other version. */
+    public RolloutLock(long rollout, long release, long former, Cohort cohort) {
+        this(rollout, release, former, cohort, Map.of());
+    }
+
     public RolloutLock {
+        copies = copies.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableMap(new TreeMap<>(copies));
         if (rollout < 1) throw new IllegalArgumentException("rollout: " + rollout + " (expected: >= 1)");
         if (former < 0) throw new IllegalArgumentException("former: " + former + " (expected: >= 0)");
         if (release < 0 || release == former)
@@ -34,7 +46,80 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
 
     /** Returns a copy with another cohort. */
     public RolloutLock with(Cohort now) {
-        return new RolloutLock(rollout, release, former, now);
+        return new RolloutLock(rollout, release, former, now, copies);
+    }
+
+    /** Returns this lock for the rollout that takes over its write. */
+    public RolloutLock passTo(long number) {
+        return new RolloutLock(number, release, former, cohort, copies);
+    }
+
+    /** Returns the lock of a write that leads from one pointer to the other. */
+    public static RolloutLock between(long number, Pointer before, Pointer after) {
+        Map<Long, Long> copies = new TreeMap<>();
+        copies.put(before.stable(), after.stable());
+        for (GrayRule old : before.gray())
+            for (GrayRule next : after.gray())
+                if (old.name().equals(next.name())) copies.put(old.release(), next.release());
+        RolloutLock old = before.hold();
+        RolloutLock next = after.hold();
+        if (old != null && next != null)
+            new TreeMap<>(copies).forEach((from, to) -> {
+                copies.put(old.apply(from), next.apply(to));
+                copies.put(old.undo(from), next.undo(to));
+            });
+        copies.entrySet()
+                .removeIf(each ->
+                        each.getKey() == before.stable() || each.getKey().equals(each.getValue()));
+        return new RolloutLock(number, after.stable(), before.stable(), Cohort.NOBODY, copies);
+    }
+
+    /** Returns the release that is this version with the change. */
+    public long apply(long version) {
+        return version == former ? release : copies.getOrDefault(version, version);
+    }
+
+    /** Returns the release that is this version without the change. */
+    public long undo(long version) {
+        if (version == release) return former;
+        for (Map.Entry<Long, Long> each : copies.entrySet()) if (each.getValue() == version) return each.getKey();
+        return version;
+    }
+
+    /** Returns this lock after another change has replaced its releases. */
+    RolloutLock replaceReleases(LongUnaryOperator next) {
+        Map<Long, Long> moved = new TreeMap<>();
+        copies.forEach((from, to) -> moved.put(next.applyAsLong(from), next.applyAsLong(to)));
+        return new RolloutLock(rollout, next.applyAsLong(release), next.applyAsLong(former), cohort, moved);
+    }
+
+    /** Returns this lock after another change has made one of its copies current. */
+    RolloutLock follow(long current) {
+        Map<Long, Long> others = new TreeMap<>(copies);
+        others.put(former, release);
+        others.remove(undo(current));
+        return new RolloutLock(rollout, apply(current), undo(current), cohort, others);
+    }
+
+    /** Returns this lock with only the copies that these rules need. */
+    RolloutLock retainCopies(List<GrayRule> rules) {
+        Map<Long, Long> needed = new TreeMap<>(copies);
+        needed.keySet()
+                .retainAll(rules.stream().map(each -> undo(each.release())).toList());
+        return new RolloutLock(rollout, release, former, cohort, needed);
+    }
+
+    void writeWithCopies(Encoder out) {
+        write(out);
+        out.varint(copies.size());
+        copies.forEach((from, to) -> out.varint(from).varint(to));
+    }
+
+    static RolloutLock readWithCopies(Decoder in) {
+        RolloutLock lock = read(in);
+        Map<Long, Long> copies = new TreeMap<>();
+        for (int left = in.count(2); left > 0; left--) copies.put(in.varint(), in.varint());
+        return new RolloutLock(lock.rollout, lock.release, lock.former, lock.cohort, copies);
     }
 
     void write(Encoder out) {

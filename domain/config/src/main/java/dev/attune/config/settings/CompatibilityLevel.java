@@ -90,6 +90,7 @@ public record CompatibilityLevel(int number) {
         ROLLBACKS_STAY(
                 4,
                 "apply and promote refuse to undo a rollback. Approvals and freezes apply to a rollback of somebody else's change of a secret."),
+        CANARIES_FOLLOW(4, "A canary rule gets later changes of the keys that it does not override."),
         AGENTS_TAKE_TURNS(4, "From their next start, agents with --health or a preset reload one host at a time."),
         TUNING_CONTINUES(
                 4,

@@ -119,16 +119,15 @@ final class HeldPointerTest {
     @DisplayName("R6: a rollout moves only what it holds itself")
     void moveByAnotherRollout_isRefused() {
         Pointer held = new Pointer(3, 8, Digests.sha256(TEXT), "bob", 1, 11, List.of(), RolloutLock.of(7, 8, 3));
-        FilePlanner.Placed switched = new FilePlanner.Placed(8, Digests.sha256(NEXT), RolloutLock.of(7, 8, 3));
+        Pointer switched = held.switchChange(7, true, release -> Digests.sha256(NEXT));
 
-        Pointer after = moved(planner.moveHeld(FILE, held, switched, TxnAttachments.NOTHING, BY_SEVEN));
+        Pointer after = moved(FilePlanner.moveHeld(FILE, held, switched, BY_SEVEN));
         assertThat(after.releaseFor(ONE)).isEqualTo(8);
         assertThat(after.served()).contains(3L);
-        Pointer free = moved(planner.moveHeld(
-                FILE, after, new FilePlanner.Placed(8, Digests.sha256(NEXT), null), TxnAttachments.NOTHING, BY_SEVEN));
+        Pointer free = moved(FilePlanner.moveHeld(FILE, after, after.withoutLock(7), BY_SEVEN));
         assertThat(free.hold()).isNull();
         for (Pointer each : List.of(held, free))
-            assertThatThrownBy(() -> planner.moveHeld(FILE, each, switched, TxnAttachments.NOTHING, DRAFT.by(6)))
+            assertThatThrownBy(() -> FilePlanner.moveHeld(FILE, each, switched, DRAFT.by(6)))
                     .hasMessageContaining("not held by rollout 6");
     }
 
@@ -163,12 +162,11 @@ final class HeldPointerTest {
                 DRAFT.by(ReleaseMetadata.WAITING)));
         assertThat(after.latest()).isEqualTo(9);
         assertThat(after.hold()).isEqualTo(held.hold());
-        FilePlanner.Placed eight = new FilePlanner.Placed(3, Digests.sha256(TEXT), RolloutLock.of(8, 9, 3));
-        assertThatThrownBy(() -> planner.moveHeld(FILE, after, eight, TxnAttachments.NOTHING, DRAFT.by(8)))
+        Pointer eight = after.withoutLock(7).withLock(RolloutLock.of(8, 9, 3));
+        assertThatThrownBy(() -> FilePlanner.moveHeld(FILE, after, eight, DRAFT.by(8)))
                 .hasMessageContaining("not held by rollout 8");
         Pointer free = new Pointer(3, 9, Digests.sha256(TEXT), "bob", 1, 11);
-        assertThat(moved(planner.moveHeld(FILE, free, eight, TxnAttachments.NOTHING, DRAFT.by(8)))
-                        .hold())
+        assertThat(moved(FilePlanner.moveHeld(FILE, free, eight, DRAFT.by(8))).hold())
                 .isEqualTo(eight.hold());
     }
 
@@ -183,21 +181,19 @@ final class HeldPointerTest {
         assertThat(held.served()).containsExactly(3L);
 
         RolloutLock staged = RolloutLock.of(7, 0, 3).with(Cohort.of(List.of(new Cohort.Named("orders", "one"))));
-        Pointer stage = moved(planner.moveHeld(
-                FILE, held, new FilePlanner.Placed(3, held.sha256(), staged), TxnAttachments.NOTHING, BY_SEVEN));
+        Pointer stage = moved(FilePlanner.moveHeld(FILE, held, held.withLock(staged), BY_SEVEN));
         assertThat(stage.releaseFor(ONE)).isZero();
         assertThat(stage.releaseFor(TWO)).isEqualTo(3);
         assertThat(stage.isSameForAll()).isFalse();
 
-        Pointer switched = moved(planner.moveHeld(
-                FILE, stage, new FilePlanner.Placed(0, "", RolloutLock.of(7, 0, 3)), TxnAttachments.NOTHING, BY_SEVEN));
+        Pointer switched =
+                moved(FilePlanner.moveHeld(FILE, stage, held.switchChange(7, true, release -> ""), BY_SEVEN));
         assertThat(switched.releaseFor(TWO)).isZero();
         assertThat(switched.served()).containsExactly(3L);
-        Pointer back = moved(planner.moveHeld(
-                FILE, switched, new FilePlanner.Placed(3, held.sha256(), null), TxnAttachments.NOTHING, BY_SEVEN));
+        Pointer back = moved(FilePlanner.moveHeld(
+                FILE, switched, switched.endChanges(Set.of(7L), true, release -> held.sha256()), BY_SEVEN));
         assertThat(back.releaseFor(ONE)).isEqualTo(3);
-        Pointer gone = moved(planner.moveHeld(
-                FILE, switched, new FilePlanner.Placed(0, "", null), TxnAttachments.NOTHING, BY_SEVEN));
+        Pointer gone = moved(FilePlanner.moveHeld(FILE, switched, switched.withoutLock(7), BY_SEVEN));
         assertThat(gone.isDeleted() && gone.served().isEmpty()).isTrue();
     }
 

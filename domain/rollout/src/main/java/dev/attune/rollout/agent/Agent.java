@@ -333,6 +333,10 @@ public final class Agent {
         if (kind.isEmpty()) return Optional.empty();
         Answer weakest = weakest(id, local, directive(rollout, kind.get(), RestartScope.NONE));
         if (weakest == null || (asked.isEmpty() && !retractsConsent(record, stored, weakest))) return Optional.empty();
+        if (countsStarts
+                && weakest.kind() == Answer.Kind.APPLIED
+                && RestartDirectives.skipsRestart(record, local.instance, stored))
+            weakest = weakest.withUnchecked("it asked for a restart, but did not restart");
         boolean keepsReason = weakest.reason().isEmpty()
                 && !stored.abstains()
                 && Answer.findBaseline(stored.reason()).isEmpty();

@@ -1,5 +1,6 @@
 package dev.attune.rollout.agent;
 
+import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -29,8 +30,10 @@ final class RestartDirectives {
                     ? plan.restarts().scope()
                     : RestartScope.NONE;
         // A rollback restarts only instances that have started with the release.
-        return record.phase().isUndo() && !progress.restarted()
-                ? RestartScope.SUPERVISED
+        if (record.phase().isUndo() && !progress.restarted()) return RestartScope.SUPERVISED;
+        // For a client, CHANGED means the keys of its latest update, which may be a later write by its turn.
+        return plan.restarts().scope() == RestartScope.CHANGED && progress.state() == InstanceState.RESTARTING
+                ? RestartScope.PENDING
                 : plan.restarts().scope();
     }
 
@@ -53,6 +56,14 @@ final class RestartDirectives {
                         .anyMatch(each -> each.getValue().progress().restarted()
                                 && each.getKey().id().equals(instance.id())
                                 && !each.getKey().equals(instance));
+    }
+
+    /** Returns whether a process has responded to its turn without stopping. After a later write, an earlier SDK can forget why it had to. */
+    static boolean skipsRestart(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        return progress.state() == InstanceState.RESTARTING
+                && countsStart(record, instance, progress)
+                && progress.starts() == 0
+                && !Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED));
     }
 
     /** Returns whether a failed start of a target is a failure of what the rollout has given it. */

@@ -139,7 +139,7 @@ public final class ReleaseEvidence {
 
     /** A veto names no key. In a file with imports, it may concern the write of another layer, so it does not overturn a vote. */
     private static Answer judgeVeto(Directive directive, ReleaseEffect effect, FileContent file, String reason) {
-        return effect.voted() && hasImports(file)
+        return effect.voted() && (hasImports(file) || effect.merged())
                 ? Answer.abstain(directive, "it rejects " + file.file() + " or one of its imports: " + reason)
                 : Answer.to(directive, Answer.Kind.REJECTED, reason);
     }
@@ -148,7 +148,7 @@ public final class ReleaseEvidence {
     private static Optional<KeyStatus> findFailure(ReleaseEffect effect, FileContent file, KeyReport keys) {
         for (KeyStatus each : keys.all()) {
             if (!hasFailed(each)) continue;
-            boolean ofOtherLayer = hasImports(file)
+            boolean ofOtherLayer = (hasImports(file) || effect.merged())
                     && ReleaseEffect.findValue(file, each.key())
                             .filter(value -> !value.contains("${"))
                             .isPresent();

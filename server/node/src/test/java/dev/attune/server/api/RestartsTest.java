@@ -14,6 +14,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 final class RestartsTest extends OrdersOnNode {
     private final List<AttuneClient> clients = new CopyOnWriteArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
+    private volatile CompletableFuture<Boolean> mayStop = CompletableFuture.completedFuture(true);
 
     @AfterEach
     void closeClients() {
@@ -54,8 +56,10 @@ final class RestartsTest extends OrdersOnNode {
             int port = config.getInt("port", 1);
             if (port != 0) {
                 events.add(id + " starts with " + port);
+                config.onChange("level", (before, after) -> {});
                 config.onRestart(Duration.ZERO, () -> {
                     events.add(id + " stops");
+                    mayStop.join();
                     client.close();
                     supervise(environment, id);
                 });
@@ -97,6 +101,43 @@ final class RestartsTest extends OrdersOnNode {
         assertThat(events)
                 .containsExactly(
                         "a stops", "a starts with 2", "b stops", "b starts with 2", "c stops", "c starts with 2");
+    }
+
+    @Test
+    void writeOfALiveKey_passesRestarts_andNoneOfThemIsSkipped() throws Exception {
+        startThree("merged");
+        mayStop = new CompletableFuture<>();
+        long number = release("merged", 2, "\"strategy\":\"atomic\",\"restart\":{},");
+        await().until(() -> events.contains("a stops"));
+
+        int status = call("PUT", path("merged", "a.yaml") + "/keys/level", "3").statusCode();
+        mayStop.complete(true);
+
+        assertThat(status).isIn(201, 202);
+        assertThat(phaseAtEnd("merged", number)).isEqualTo("COMMITTED");
+        assertThat(events).contains("a starts with 2", "b starts with 2", "c starts with 2");
+        assertThat(call("GET", path("merged", "a.yaml"), "").body()).contains("port: 2", "level: 3");
+    }
+
+    @Test
+    void urgentWrite_endsARollbackThatWaitsForARestart() throws Exception {
+        startThree("repair");
+        long number = release(
+                "repair",
+                2,
+                "\"strategy\":\"progressive\",\"stages\":[{\"count\":1,\"seconds\":3600}],\"restart\":{},");
+        await().until(() -> rollout("repair", number).at("/states/APPLIED").asInt() == 1);
+        mayStop = new CompletableFuture<>();
+        call("POST", "/api/v1/envs/repair/rollouts/" + number + "/abort", "");
+        await().until(() -> events.size() == 3);
+
+        int status = call("PUT", path("repair", "a.yaml") + "/keys/port?strategy=immediate", "3")
+                .statusCode();
+        mayStop.complete(true);
+
+        assertThat(status).isEqualTo(201);
+        assertThat(ended("repair", number).get("reason").asText()).contains("until their next restart");
+        await().until(() -> events.stream().anyMatch(each -> each.endsWith("starts with 3")));
     }
 
     @Test

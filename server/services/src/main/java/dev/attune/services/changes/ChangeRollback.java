@@ -54,7 +54,7 @@ public final class ChangeRollback {
         held.flow().requireReleased(held.change());
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
-        List<FileEdit> items = reverse(environment, held.change());
+        List<FileEdit> items = pipeline.rebase(reverse(environment, held.change()));
         Batch batch = new Batch(
                 items,
                 new ReleaseMetadata(who, why, audit.millis(), ReleaseMetadata.ANY_BASE).asRollback(),

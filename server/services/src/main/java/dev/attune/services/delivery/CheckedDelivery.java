@@ -7,8 +7,6 @@ import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.metrics.MetricsText;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.RestartScope;
@@ -107,7 +105,7 @@ public final class CheckedDelivery implements InstanceDelivery {
         }
 
         view.beforeWaiting();
-        boolean upgraded = supports(ClusterFeature.WRITE_LOCKS);
+        boolean upgraded = store.supports(ClusterFeature.WRITE_LOCKS);
         if (!upgraded && !order.isUrgent())
             OpenWrites.findWithoutLock(view, listFiles(plan)).ifPresent(record -> turns.awaitRecord(view, record));
         PlannedWrites writes = toWrites(view, order);
@@ -159,7 +157,7 @@ public final class CheckedDelivery implements InstanceDelivery {
         ProposedWrite proposal = ProposedWrite.of(writes, revision);
         if (proposal.measure() > PROPOSAL_BYTES_MAX)
             return DryRunVote.unchecked("the changed files exceed " + (PROPOSAL_BYTES_MAX >> 20) + " MiB");
-        if (!supports(ClusterFeature.VOTE_QUERIES)) return DryRunVote.unchecked("not all nodes are upgraded");
+        if (!store.supports(ClusterFeature.VOTE_QUERIES)) return DryRunVote.unchecked("not all nodes are upgraded");
         memory.requireRoom(proposal.measure());
         FleetTally votes = waiting.run(false, () -> {
             try (Poll poll = new Poll(
@@ -193,7 +191,7 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     /** Hands the writes of failed nodes over to rollouts. The leader calls this every second. */
     public void adoptAbandonedWrites() {
-        parts.open().adoptAbandoned(supports(ClusterFeature.WRITE_LOCKS));
+        parts.open().adoptAbandoned(store.supports(ClusterFeature.WRITE_LOCKS));
     }
 
     public void writeTo(MetricsText out) {
@@ -209,16 +207,6 @@ public final class CheckedDelivery implements InstanceDelivery {
     private boolean mayHaveVoters(StoreView view, InstanceScope scope) {
         return local.findPresence(scope) != VoterPresence.NONE
                 || view.firstKey(InstanceSummary.range(scope)).isPresent();
-    }
-
-    private boolean supports(ClusterFeature feature) {
-        try {
-            store.requireFeature(feature);
-            return true;
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
-            return false;
-        }
     }
 
     /** Only a public file can reach another application. */

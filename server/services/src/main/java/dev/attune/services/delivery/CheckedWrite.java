@@ -18,6 +18,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.delivery.DeliveryMetrics.Outcome;
+import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.WriteResults;
@@ -95,7 +96,11 @@ final class CheckedWrite {
         Strategy published =
                 ((Strategy.Checked) plan.strategy()).afterVote(votes.agreed().keySet());
         OpenWrites.Steps steps = OpenWrites.planSteps(
-                poll.number(), plan.withStrategy(published), planned.operations(), parts.audit.millis());
+                poll.number(),
+                plan.withStrategy(published),
+                planned.operations(),
+                file -> StoredPointers.readUndone(view, file, order.replaced()),
+                parts.audit.millis());
         long revision = view.commit(planned.conditions(), steps.opening());
         poll.published(
                 revision,
@@ -157,9 +162,7 @@ final class CheckedWrite {
                     case ROLL_BACK -> parts.open.rollBack(key, verdict.reason());
                     default -> parts.open.handOver(key);
                 }
-                return parts.open
-                        .readNextPointer(plan.files().get(0).file(), revision)
-                        .findRollout();
+                return parts.open.findSuccessor(plan.files().get(0).file(), poll.number(), revision);
             } catch (AttuneException e) {
                 if (view.elapsedMillis() >= endMillis) throw toUnknown(String.valueOf(e.getMessage()));
                 Futures.sleep(RETRY_MILLIS);

@@ -38,8 +38,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The published writes whose instances have not all reported. Such a write locks the pointers of its files, and has a record under {@code
@@ -78,19 +81,31 @@ public final class OpenWrites {
      *
      * @param opening publishes the releases, locks their files and stores the record
      * @param closing unlocks the files and deletes the record
+     * @param shared the pointers that a rollout can move in between
      */
-    record Steps(List<Operation> opening, List<Operation> closing) {}
+    record Steps(List<Operation> opening, List<Operation> closing, List<Bytes> shared) {}
 
     /** Adds the locks and the record to the operations of a write. The record has the format of the rollout that it can become. */
-    static Steps planSteps(long number, RolloutPlan plan, List<Operation> planned, long nowMillis) {
+    static Steps planSteps(
+            long number,
+            RolloutPlan plan,
+            List<Operation> planned,
+            Function<Coordinate, Pointer> origins,
+            long nowMillis) {
         Map<Bytes, FileMove> moves = new HashMap<>();
         for (FileMove each : plan.files()) moves.put(FileKeys.pointer(each.file()), each);
-        Steps steps = new Steps(new ArrayList<>(), new ArrayList<>());
+        Steps steps = new Steps(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (Operation each : planned) {
             if (each instanceof Operation.Put put && moves.containsKey(put.key())) {
                 FileMove move = moves.get(put.key());
-                steps.opening.add(FilePlanner.lock(put, RolloutLock.of(number, move.after(), move.before())));
+                Pointer next = FilePlanner.readPlanned(put);
+                steps.opening.add(FilePlanner.lock(
+                        put,
+                        next.served().size() > 1
+                                ? RolloutLock.between(number, origins.apply(move.file()), next)
+                                : RolloutLock.of(number, move.after(), move.before())));
                 steps.closing.add(put);
+                if (next.hold() != null) steps.shared.add(put.key());
             } else {
                 steps.opening.add(each);
             }
@@ -102,13 +117,23 @@ public final class OpenWrites {
         return steps;
     }
 
-    /** Makes the success of a write final. Returns false if its record was gone. While that exists, nobody else moves its pointers. */
+    /** Makes the success of a write final. Returns false if its record was gone. */
     boolean confirm(Bytes key, Steps steps, long openedRevision, WriteResult result) {
         List<Operation> writes = new ArrayList<>(steps.closing);
         writes.add(result.store(openedRevision));
-        return store.runWithoutListLimit(
-                        new Operation.Txn(List.of(Compare.modRevisionIs(key, openedRevision)), writes, List.of()))
-                .succeeded();
+        List<Compare> unmoved = Stream.concat(Stream.of(key), steps.shared.stream())
+                .map(each -> Compare.modRevisionIs(each, openedRevision))
+                .toList();
+        if (store.runWithoutListLimit(new Operation.Txn(unmoved, writes, List.of()))
+                .succeeded()) return true;
+        return !steps.shared.isEmpty()
+                && replace(key, (view, write) -> {
+                    Transition.Part unlock = rollouts.planUnlock(view, write);
+                    return new Transition.Part(
+                            unlock.compares(),
+                            Stream.concat(unlock.writes().stream(), Stream.of(result.store(openedRevision)))
+                                    .toList());
+                });
     }
 
     /** Passes a write on to a rollout, unless it has ended. */
@@ -118,14 +143,14 @@ public final class OpenWrites {
 
     /** Undoes a write, unless it was handed over, and records it as a rollout that was rolled back. */
     void rollBack(Bytes key, String reason) {
-        replace(key, (view, plan) -> rollouts.planRollback(view, plan, reason));
+        replace(key, (view, write) -> rollouts.planRollback(view, write, reason));
     }
 
-    private void replace(Bytes key, BiFunction<StoreView, RolloutPlan, Transition.Part> planner) {
-        transactions.run(view -> {
+    private boolean replace(Bytes key, BiFunction<StoreView, RolloutRecord, Transition.Part> planner) {
+        return transactions.run(view -> {
             KeyValue stored = view.get(key).orElse(null);
             if (stored == null) return false;
-            Transition.Part part = planner.apply(view, decode(stored));
+            Transition.Part part = planner.apply(view, RolloutRecordCodec.decodeRecord(stored.value()));
             List<Compare> conditions = new ArrayList<>(part.compares());
             conditions.add(Compare.modRevisionIs(key, stored.modRevision()));
             List<Operation> writes = new ArrayList<>(part.writes());
@@ -138,13 +163,22 @@ public final class OpenWrites {
         });
     }
 
-    /** Returns the pointer that followed the lock of a write whose record is gone. It shows what became of the write, whoever resolved it. */
-    Pointer readNextPointer(Coordinate file, long openedRevision) {
-        CompletableFuture<Optional<Pointer>> next = new CompletableFuture<>();
-        WatchSpec moves = WatchSpec.of(KeyRange.key(FileKeys.pointer(file)), openedRevision + 1);
+    /** Returns the rollout that has taken over a write whose record is gone, whoever resolved it; 0 if the write has ended. */
+    long findSuccessor(Coordinate file, long number, long openedRevision) {
+        CompletableFuture<Optional<Long>> next = new CompletableFuture<>();
+        Set<Long> earlier = ConcurrentHashMap.newKeySet();
+        WatchSpec moves = WatchSpec.of(KeyRange.key(FileKeys.pointer(file)), openedRevision);
         Keyspace.Watch watch = store.watch(moves, message -> {
-            if (message instanceof WatchEvents found && !next.isDone())
-                next.complete(Optional.of(Pointer.decode(found.events().get(0).keyValue())));
+            if (!(message instanceof WatchEvents found) || next.isDone()) return true;
+            List<Long> locks = Pointer.decode(found.events().get(0).keyValue()).locks().stream()
+                    .map(RolloutLock::rollout)
+                    .toList();
+            if (locks.contains(number)) earlier.addAll(locks);
+            else
+                next.complete(Optional.of(locks.stream()
+                        .filter(each -> !earlier.contains(each))
+                        .findFirst()
+                        .orElse(0L)));
             return true;
         });
         try (watch) {

@@ -17,8 +17,8 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,17 +140,12 @@ public record FileSnapshot(
     }
 
     /**
-     * Returns the snapshot as if the rollout that locks the file had ended.
+     * Returns the snapshot as if these rollouts had ended.
      *
      * @param undone whether the file is back at its earlier release, or keeps the current one
      */
-    public FileSnapshot withoutLock(boolean undone) {
-        Pointer locked = pointer.orElseThrow();
-        long former = Objects.requireNonNull(locked.hold()).former();
-        Pointer free = undone
-                ? locked.returnTo(
-                        former, former == 0 ? "" : readRelease(former).release().sha256())
-                : locked.withHold(null);
+    public FileSnapshot withoutLocks(Set<Long> ended, boolean undone) {
+        Pointer free = pointer.orElseThrow().endChanges(ended, undone, StoredPointers.findHashes(view, file));
         return new FileSnapshot(
                 view,
                 cache,

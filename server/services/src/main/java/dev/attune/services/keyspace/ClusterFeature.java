@@ -37,6 +37,7 @@ public enum ClusterFeature {
     APPLICATION_APPROVALS(3, "An approval rule for an application"),
     WRITE_LOCKS(4, "A lock of a checked write"),
     FOURTH_LEVEL(4, "Compatibility level 4"),
+    MERGED_WRITES(4, "A write during a rollout of its file"),
     COUNTED_STARTS(4, "A rollout that restarts all instances"),
     ;
 

@@ -50,6 +50,17 @@ public final class KeyspaceClient {
         return keyspace.compatibilityLevel();
     }
 
+    /** Returns whether every member of the cluster has the feature. */
+    public boolean supports(ClusterFeature feature) {
+        try {
+            requireFeature(feature);
+            return true;
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
+            return false;
+        }
+    }
+
     /** Requires a feature only if it is used. */
     public void requireFeatureIf(boolean used, ClusterFeature feature) {
         if (used) requireFeature(feature);

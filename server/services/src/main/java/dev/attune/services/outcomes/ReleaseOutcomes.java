@@ -50,7 +50,8 @@ public final class ReleaseOutcomes {
         var release = stored.release();
         releases.put(
                 release.number(), new Entry(release.number(), release.parent(), stored.gray(), release.timeMillis()));
-        replaced.add(release.parent());
+        // A merged copy names a parent that may never become current.
+        if (!stored.gray()) replaced.add(release.parent());
         return this;
     }
 
@@ -160,8 +161,12 @@ public final class ReleaseOutcomes {
         if (release.number == pointer.stable() || replaced.contains(release.number)) return State.RELEASED;
         if (release.gray || pointer.gray().stream().anyMatch(rule -> rule.release() == release.number))
             return State.GRAY;
-        Map.Entry<Long, Entry> next = releases.higherEntry(release.number);
-        long currentAfter = next == null ? pointer.stable() : next.getValue().parent;
+        // Copies are stored with their write, so they do not show what became of it.
+        long currentAfter = releases.tailMap(release.number, false).values().stream()
+                .filter(each -> !each.gray || each.timeMillis != release.timeMillis)
+                .findFirst()
+                .map(Entry::parent)
+                .orElse(pointer.stable());
         return currentAfter > 0 && currentAfter < release.number ? State.ABORTED : State.RELEASED;
     }
 }

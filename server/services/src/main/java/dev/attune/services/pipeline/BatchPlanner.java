@@ -4,7 +4,6 @@ import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -77,19 +76,22 @@ final class BatchPlanner {
                 batch,
                 valid,
                 invalid.isEmpty() ? validator.checkTogether(List.copyOf(edits.values())) : List.of(),
-                invalid);
+                invalid,
+                Set.of());
+    }
+
+    /** Returns the new contents of the batch, which imports and references mean. Call it after {@link #plan}. */
+    PendingFiles pending() {
+        return pending;
     }
 
     /** An edit that builds on the current content must not keep the values of a write that is reported as rolled back, unless its author has named that base. */
     private static FileSnapshot unlock(FileEdit edit, FileSnapshot stored, Set<Long> replaced) {
-        if (stored.pointer()
-                .map(Pointer::hold)
-                .filter(lock -> replaced.contains(lock.rollout()))
-                .isEmpty()) return stored;
+        if (replaced.isEmpty() || stored.pointer().isEmpty()) return stored;
         boolean builds = edit instanceof FileEdit.EditKeys
                 || edit instanceof FileEdit.OfCanary
                 || edit instanceof FileEdit.Reencrypt;
-        return stored.withoutLock(builds && edit.base() == ReleaseMetadata.ANY_BASE);
+        return stored.withoutLocks(replaced, builds && edit.base() == ReleaseMetadata.ANY_BASE);
     }
 
     private void add(FileEdit edit, FileSnapshot stored) {

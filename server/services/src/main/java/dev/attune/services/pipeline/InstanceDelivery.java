@@ -36,7 +36,7 @@ public interface InstanceDelivery {
      * A plan, and how to deliver it.
      *
      * @param change the id of the change whose edits these are; empty for none
-     * @param replaced the result of {@link #findWritesInFlight}, if the plan was made as if those writes had ended
+     * @param replaced the rollouts that an urgent write ends. The plan was made as if they had ended
      */
     record Order(ReleaseGate.AdmittedPlan plan, WriteStrategy strategy, String change, Set<Long> replaced) {
         /** Returns whether the write waits for no other write. */

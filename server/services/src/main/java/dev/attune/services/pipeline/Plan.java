@@ -1,6 +1,7 @@
 package dev.attune.services.pipeline;
 
 import dev.attune.config.format.Format;
+import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.resolve.ReferenceResolver;
@@ -12,6 +13,7 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.TunedKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,20 @@ import org.jspecify.annotations.Nullable;
  * @param files the valid edits, in the order of the batch
  * @param conditions hold while the checks that span several files do
  * @param failures the reason for each other edit, in the same order
+ * @param merged the rollouts that go on beside the batch, whose locks do not count
  */
-record Plan(Batch batch, List<PlannedEdit> files, List<Compare> conditions, Map<Coordinate, AttuneException> failures) {
+record Plan(
+        Batch batch,
+        List<PlannedEdit> files,
+        List<Compare> conditions,
+        Map<Coordinate, AttuneException> failures,
+        Set<Long> merged) {
+    /** See {@link ReleaseGate.AdmittedPlan#isUrgent}. */
+    boolean isUrgent() {
+        return batch.metadata().has(Exemption.EMERGENCY)
+                || files.stream().allMatch(each -> each.direction() == Direction.UNDO);
+    }
+
     /**
      * A validated edit.
      *
@@ -37,6 +51,10 @@ record Plan(Batch batch, List<PlannedEdit> files, List<Compare> conditions, Map<
             Direction direction,
             ReferenceResolver.Bindings bindings,
             Function<ReleaseMetadata, FilePlan> write) {
+        PlannedEdit withWrite(Function<ReleaseMetadata, FilePlan> other) {
+            return new PlannedEdit(resolved, exposures, direction, bindings, other);
+        }
+
         FileSnapshot snapshot() {
             return resolved.snapshot();
         }

@@ -4,7 +4,6 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.settings.CompatibilityLevel;
@@ -203,8 +202,7 @@ public final class ReleaseGate {
 
         /** Returns whether the write is an emergency release, or only undoes the last release of each of its files. */
         public boolean isUrgent() {
-            return metadata().has(Exemption.EMERGENCY)
-                    || plan.files().stream().allMatch(each -> each.direction() == Plan.Direction.UNDO);
+            return plan.isUrgent();
         }
 
         /** Returns what the author of a rollback must know, such as the secrets that it changes. */
@@ -278,9 +276,12 @@ public final class ReleaseGate {
                     .collect(Collectors.toCollection(TreeSet::new));
         }
 
-        /** Returns the locks that rollouts and open writes hold on the files. */
+        /** Returns the locks that rollouts and open writes hold on the files, except for rollouts that the plan is merged into. */
         public Stream<RolloutLock> listLocks() {
-            return files.stream().flatMap(each -> each.pointer().map(Pointer::hold).stream());
+            return files.stream()
+                    .flatMap(each -> each.pointer().stream())
+                    .flatMap(each -> each.locks().stream())
+                    .filter(lock -> !plan.merged().contains(lock.rollout()));
         }
 
         public String environment() {

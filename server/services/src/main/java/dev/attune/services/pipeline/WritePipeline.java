@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li><b>Plan.</b> {@link BatchPlanner} computes the new contents, keeps secrets encrypted and tuned values tuned, follows imports and checks
- *       schemas.
+ *       schemas. {@link VersionMerger} copies the changed keys into the versions of rollouts and canary rules.
  *   <li><b>Gate.</b> {@link ReleaseGate} checks freezes, approvals and rollout policies. Only its result can be turned into writes, so the
  *       compiler enforces the order.
  *   <li><b>Delivery.</b> The writes are committed in one transaction: by {@link #write} with an audit record, or by a change, a rollout or a
@@ -65,6 +66,7 @@ public final class WritePipeline {
     private final DeclaredValues declared;
     private final RolloutIndexCache rolloutIndex;
     private final EditValidator validator;
+    private final VersionMerger.Parts merging;
     private final ReleaseGate gate;
     private final InstanceDelivery delivery;
     private final FileSnapshot.SettingsCache settingsCache = new FileSnapshot.SettingsCache();
@@ -84,6 +86,7 @@ public final class WritePipeline {
         this.declared = new DeclaredValues(store, policies);
         this.rolloutIndex = new RolloutIndexCache(store);
         this.validator = new EditValidator(store, checker, rolloutIndex);
+        this.merging = new VersionMerger.Parts(store, checker, validator, new RunningRollouts(store, rolloutIndex));
         this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit, store::compatibilityLevel);
     }
 
@@ -184,8 +187,10 @@ public final class WritePipeline {
     }
 
     /** Works like {@link #admit}, for a caller that has its own way to handle a file that a rollout is changing. */
-    public ReleaseGate.AdmittedPlan admitDuringRollout(StoreView view, Batch batch) {
-        ReleaseGate.AdmittedPlan plan = admitWithoutWaiting(view, batch);
+    public ReleaseGate.AdmittedPlan admitDuringRollout(StoreView view, Batch batch, boolean merges) {
+        ReleaseGate.AdmittedPlan plan = gate.admit(
+                plan(view, batch, Set.of(), merges ? VersionMerger.Mode.ORDINARY : VersionMerger.Mode.EXCLUSIVE)
+                        .requireValid());
         delivery.handOverOpenWrite(view, plan);
         return plan;
     }
@@ -206,17 +211,37 @@ public final class WritePipeline {
      * @param change the id of the change whose edits these are; empty for none
      */
     public PreparedWrite prepareDelivery(StoreView view, Batch batch, @Nullable WriteStrategy strategy, String change) {
-        ReleaseGate.AdmittedPlan plan = admitWithoutWaiting(view, batch);
-        WriteStrategy chosen = strategy != null
-                ? strategy
-                : plan.files().get(0).environment().delivery().strategyAt(compatibilityLevel());
-        InstanceDelivery.Order order = new InstanceDelivery.Order(plan, chosen, change, Set.of());
-        if (order.isUrgent()) delivery.handOverOpenWrite(view, plan);
-        Set<Long> replaced = order.isUrgent() ? delivery.findWritesInFlight(view, plan) : Set.of();
-        if (replaced.isEmpty()) return delivery.prepare(view, order);
-        ReleaseGate.AdmittedPlan unlocked =
-                gate.admit(plan(view, batch, replaced).requireValid());
-        return delivery.prepare(view, new InstanceDelivery.Order(unlocked, chosen, change, replaced));
+        // Where immediate is only the default strategy, a write ends no rollout that somebody has started.
+        VersionMerger.Mode mode =
+                strategy == WriteStrategy.IMMEDIATE ? VersionMerger.Mode.URGENT : VersionMerger.Mode.ORDINARY;
+        Set<Long> replaced = new TreeSet<>();
+        while (true) {
+            ReleaseGate.AdmittedPlan plan =
+                    gate.admit(plan(view, batch, replaced, mode).requireValid());
+            WriteStrategy chosen = strategy != null
+                    ? strategy
+                    : plan.files().get(0).environment().delivery().strategyAt(compatibilityLevel());
+            InstanceDelivery.Order order = new InstanceDelivery.Order(plan, chosen, change, Set.copyOf(replaced));
+            if (!order.isUrgent()) return delivery.prepare(view, order);
+            delivery.handOverOpenWrite(view, plan);
+            boolean endsMore = mode == VersionMerger.Mode.URGENT || plan.isUrgent()
+                    ? replaced.addAll(merging.rollouts().listQueued(plan.files()))
+                            || replaced.addAll(plan.findRunningRollouts())
+                    : replaced.addAll(delivery.findWritesInFlight(view, plan));
+            if (!endsMore) return delivery.prepare(view, order);
+        }
+    }
+
+    /** Works like {@link #prepare}, but waits for no other write. The writes also end the rollouts that the batch overlaps. */
+    public PlannedWrites prepareUrgently(Batch batch) {
+        return transactions.run(view ->
+                prepareDelivery(view, batch, WriteStrategy.IMMEDIATE, "").writes());
+    }
+
+    /** Returns the rollout that keeps an ordinary write of this key out of its file; 0 for none. */
+    public long findHolder(Coordinate file, String key) {
+        return transactions.read(ReadLevel.STALE, view -> merging.rollouts()
+                .findHolder(FileSnapshot.read(view, settingsCache, file), key));
     }
 
     /** Asks the instances about a batch, and publishes nothing. */
@@ -350,11 +375,14 @@ public final class WritePipeline {
     }
 
     private Plan plan(StoreView view, Batch batch) {
-        return plan(view, batch, Set.of());
+        return plan(view, batch, Set.of(), VersionMerger.Mode.ORDINARY);
     }
 
-    private Plan plan(StoreView view, Batch batch, Set<Long> replaced) {
+    private Plan plan(StoreView view, Batch batch, Set<Long> replaced, VersionMerger.Mode mode) {
         store.requireFeatureIf(batch.edits().size() > SMALL_BATCH_FILES, ClusterFeature.LARGE_CHANGES);
-        return new BatchPlanner(batch, parser, declared, validator).plan(view, settingsCache, replaced);
+        BatchPlanner planner = new BatchPlanner(batch, parser, declared, validator);
+        return new VersionMerger(
+                        merging, planner.plan(view, settingsCache, replaced), planner.pending(), replaced, mode)
+                .merge();
     }
 }

@@ -2,6 +2,7 @@ package dev.attune.services.rollouts;
 
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlan;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -27,7 +28,7 @@ public final class RepeatedWrites {
         if (order.isUrgent()) return;
         for (PlannedWrites.Move move : writes.moves()) {
             if (!(move.plan() instanceof FilePlan.Publish next)) continue;
-            long last = next.release().number() - 1;
+            long last = findLastWrite(view, move, next.release().number() - 1);
             if (last == move.before()) continue;
             boolean same = view.get(FileKeys.release(move.file(), last))
                     .filter(stored -> StoredRelease.decode(stored)
@@ -45,6 +46,16 @@ public final class RepeatedWrites {
                         "Nothing was published: the same content of " + move.file()
                                 + " was just rolled back, and no instance can check it now. To publish without a vote, use --strategy immediate.");
         }
+    }
+
+    /** Skips the copies that a write stores for the other versions of its file. */
+    private static long findLastWrite(StoreView view, PlannedWrites.Move move, long latest) {
+        long number = latest;
+        while (number > Math.max(move.before(), latest - Pointer.GRAY_MAX)
+                && view.get(FileKeys.release(move.file(), number))
+                        .filter(stored -> StoredRelease.decode(stored).gray())
+                        .isPresent()) number--;
+        return number;
     }
 
     private static boolean wasRolledBack(StoreView view, FileMove move, long sinceMillis) {

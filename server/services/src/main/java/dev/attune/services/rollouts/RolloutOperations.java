@@ -4,6 +4,7 @@ import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.config.change.Change;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.release.Cohort;
+import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
@@ -34,6 +35,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentFeatures;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -115,7 +117,7 @@ public final class RolloutOperations {
                     new Batch(load.items(), metadata, load.change().isEmpty() ? Clearance.ROLLOUT : Clearance.FULL);
             ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
                     ? pipeline.admit(view, batch)
-                    : pipeline.admitDuringRollout(view, batch);
+                    : pipeline.admitDuringRollout(view, batch, false);
             reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
             RolloutRequest chosen = RestartDefaults.apply(
@@ -129,6 +131,11 @@ public final class RolloutOperations {
         if (request.taken() == RolloutRequest.Taken.OVERRIDE)
             started.awaited.forEach(each -> override(started.record, each));
         return started.record;
+    }
+
+    /** See {@link WritePipeline#rebase}. */
+    List<FileEdit> rebase(List<FileEdit> edits) {
+        return pipeline.rebase(edits);
     }
 
     /** Returns the warnings about the rollbacks among these edits. */
@@ -171,6 +178,10 @@ public final class RolloutOperations {
             RolloutRequest.Load load,
             ReleaseMetadata metadata,
             boolean queued) {
+        // The guards of two staged rollouts could not tell whose canaries are worse.
+        if (!queued && request.strategy() instanceof Strategy.Progressive)
+            for (FileSnapshot each : plan.files())
+                each.pointer().ifPresent(pointer -> FilePlanner.requireFree(each.file(), pointer));
         RolloutCounter counter = RolloutCounter.read(view, environment);
         long number = counter.next();
         PlannedWrites writes = plan.toWrites(queued ? ReleaseMetadata.WAITING : number);
@@ -211,8 +222,10 @@ public final class RolloutOperations {
         return transactions.runOnce(view -> {
             ReleaseMetadata metadata =
                     new ReleaseMetadata(who, request.message(), clock.millis(), ReleaseMetadata.ANY_BASE).byPolicy();
-            ReleaseGate.AdmittedPlan plan =
-                    pipeline.admitDuringRollout(view, new Batch(load.items(), metadata, Clearance.FULL));
+            ReleaseGate.AdmittedPlan plan = pipeline.admitDuringRollout(
+                    view,
+                    new Batch(load.items(), metadata, Clearance.FULL),
+                    !(request.strategy() instanceof Strategy.Progressive));
             Set<Long> running = plan.findRunningRollouts();
             if (!running.isEmpty())
                 throw new AttuneException(ErrorCode.CONFLICT, "Rollout " + running + " moves the file already.");

@@ -63,9 +63,9 @@ public final class RolloutService {
         RolloutRequest how = new RolloutRequestReader(
                         new StartRolloutRequest(null, null, word, null, null, null, null, null, null, null))
                 .toRequest(message);
-        List<FileEdit> edits = rollout.record().plan().files().stream()
+        List<FileEdit> edits = rollouts.rebase(rollout.record().plan().files().stream()
                 .map(RolloutService::reverse)
-                .toList();
+                .toList());
         Optional<String> warning = describeRollbacks(caller, edits);
         return new Started(
                 begin(

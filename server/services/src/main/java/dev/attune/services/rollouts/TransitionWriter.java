@@ -2,13 +2,12 @@ package dev.attune.services.rollouts;
 
 import dev.attune.config.release.Cohort;
 import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
+import dev.attune.config.release.Promotion;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.release.TxnAttachments;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -65,7 +64,6 @@ final class TransitionWriter {
     private final RolloutMetrics metrics;
     private final ChangeCompletion changes;
     private final Function<RolloutRecord, Set<InstanceRef>> silent;
-    private final FilePlanner planner = new FilePlanner(Integer.MAX_VALUE);
 
     /**
      * @param silent returns the affected instances of a rollout that do not vote
@@ -102,6 +100,7 @@ final class TransitionWriter {
 
     /** Runs an automatic transition. A stage that is too large to store aborts the rollout, because no retry would succeed. */
     KeyspaceClient.Done executeOrAbort(Rollout rollout, Transition transition) {
+        if (transition instanceof Transition.Move step) requireNoOpenWrite(step);
         try {
             return execute(rollout, transition, "rollout");
         } catch (RuntimeException failure) {
@@ -115,6 +114,18 @@ final class TransitionWriter {
                     "the next stage is too large to store: " + refusal.getMessage());
             return execute(rollout, Coordinator.command(rollout, abort, clock.millis()), "rollout");
         }
+    }
+
+    /** An instance that gets two changes in one update fails on both, so the next instances wait until a merged write has ended. */
+    private void requireNoOpenWrite(Transition.Move move) {
+        Phase phase = move.next().phase();
+        if (move.pointers().isEmpty() || (phase != Phase.STAGE && phase != Phase.DO_COMMIT)) return;
+        List<Bytes> keys = move.pointers().stream()
+                .map(each -> FileKeys.pointer(each.file()))
+                .toList();
+        for (KeyValue each : reads.keys(keys, ReadLevel.STALE))
+            if (each != null && Pointer.decode(each).locks().stream().anyMatch(RolloutLock::isOfWrite))
+                throw FilePlanner.refuseAsBusy();
     }
 
     /** Stores why a rollout cannot start. Writes no audit record, because a full key index accepts only existing keys. */
@@ -187,24 +198,11 @@ final class TransitionWriter {
 
     private List<Transition.Part> parts(RolloutRecord next, List<PointerMove> moves) {
         if (moves.isEmpty()) return List.of();
-        Set<InstanceRef> nonVoters = SilentCanaries.areDrawn(next) ? silent.apply(next) : Set.of();
-        Set<InstanceRef> others = nonVoters;
+        Set<InstanceRef> others = SilentCanaries.areDrawn(next) ? silent.apply(next) : Set.of();
+
         long cohortBytes = (long) Long.BYTES * (moves.get(0).cohort().size() + others.size());
         RequestMemory.announce(moves.size() * (POINTER_BYTES + cohortBytes) * MemoryBudget.READ_WEIGHT);
-        List<String> hashes = moves.stream().map(this::readHash).toList();
-        return parts(next, moves, hashes, others);
-    }
 
-    /** Only a pointer that moves to another release needs its content hash. The releases may not fit in memory together. */
-    private String readHash(PointerMove move) {
-        if (move.stable() == 0 || move.stable() == move.from().stable()) return "";
-        return reads.one(FileKeys.release(move.file(), move.stable()), ReadLevel.STALE)
-                .map(each -> StoredRelease.decode(each).release().sha256())
-                .orElse("");
-    }
-
-    private List<Transition.Part> parts(
-            RolloutRecord next, List<PointerMove> moves, List<String> hashes, Set<InstanceRef> others) {
         List<Bytes> keys =
                 moves.stream().map(each -> FileKeys.pointer(each.file())).toList();
 
@@ -216,12 +214,11 @@ final class TransitionWriter {
         // All files of a stage have the same cohort, so it is drawn once.
         Map<Cohort, Cohort> drawn = new HashMap<>();
         var stored = found.iterator();
-        var hash = hashes.iterator();
+
         for (PointerMove move : moves) {
             UnaryOperator<Cohort> cohort =
                     before -> drawn.computeIfAbsent(before, same -> drawCohort(next, move, others, before));
-            parts.add(part(
-                    next, move, Objects.requireNonNull(files.get(move.file())), cohort, stored.next(), hash.next()));
+            parts.add(part(next, move, Objects.requireNonNull(files.get(move.file())), cohort, stored.next()));
         }
         return parts;
     }
@@ -231,32 +228,49 @@ final class TransitionWriter {
             PointerMove move,
             FileMove file,
             UnaryOperator<Cohort> cohort,
-            @Nullable KeyValue pointerKey,
-            String newHash) {
+            @Nullable KeyValue pointerKey) {
         Pointer pointer = pointerKey == null ? null : Pointer.decode(pointerKey);
-        if (pointer == null || !matches(move.from(), pointer))
+        if (pointer == null || !matches(move.from(), file, pointer))
             throw new AttuneException(
                     ErrorCode.CONFLICT, move.file() + " does not stand where rollout " + next.number() + " left it.");
-        String sha256 = move.stable() == pointer.stable() ? pointer.sha256() : newHash;
+
         ReleaseMetadata metadata =
                 new ReleaseMetadata(next.plan().author(), "", clock.millis(), ReleaseMetadata.ANY_BASE, next.number());
-        RolloutLock before = pointer.hold();
-        RolloutLock lock = move.rollout() == 0
-                ? null
-                : new RolloutLock(
-                        move.rollout(),
-                        file.after(),
-                        file.before(),
-                        cohort.apply(before == null ? Cohort.NOBODY : before.cohort()));
-        FilePlanner.Placed placed = new FilePlanner.Placed(move.stable(), sha256, lock);
-        FilePlan.Move plan = planner.moveHeld(move.file(), pointer, placed, TxnAttachments.NOTHING, metadata);
-        return new Transition.Part(
-                plan.transaction().compares(), plan.transaction().then());
+        RolloutLock lock = pointer.findLock(next.number())
+                .orElseGet(() -> RolloutLock.of(next.number(), file.after(), file.before()));
+        Pointer moved = pointer.withLock(lock.with(cohort.apply(lock.cohort())))
+                .switchChange(next.number(), move.stable() == file.after(), number -> readRelease(move.file(), number)
+                        .release()
+                        .sha256());
+        if (move.rollout() == 0) moved = moved.withoutLock(next.number());
+        Operation.Txn txn =
+                FilePlanner.moveHeld(move.file(), pointer, moved, metadata).transaction();
+        List<Operation> writes = new ArrayList<>(txn.then());
+        if (moved.hold() == null && moved.stable() != move.stable()) {
+            // The history must show that the merged release is current, and not that of the record.
+            StoredRelease current = readRelease(move.file(), moved.stable());
+            boolean committed = next.phase() == Phase.COMMITTED;
+            if (current.gray() || committed)
+                writes.add(Promotion.plan(
+                        move.file(),
+                        moved.stable(),
+                        committed ? lock.former() : current.release().parent(),
+                        next.times().phaseMillis() + 1));
+        }
+        return new Transition.Part(txn.compares(), writes);
     }
 
-    private static boolean matches(FilePointerState from, Pointer pointer) {
-        RolloutLock hold = pointer.hold();
-        return from.stable() == pointer.stable() && from.rollout() == (hold == null ? 0 : hold.rollout());
+    private StoredRelease readRelease(Coordinate file, long number) {
+        return StoredRelease.decode(reads.one(FileKeys.release(file, number), ReadLevel.STALE)
+                .orElseThrow(() -> FilePlanner.notFound(file)));
+    }
+
+    /** The record keeps the releases that the rollout started with. After a merged write, the lock has their copies. */
+    private static boolean matches(FilePointerState from, FileMove file, Pointer pointer) {
+        if (from.rollout() == 0) return pointer.hold() == null && pointer.stable() == from.stable();
+        return pointer.findLock(from.rollout())
+                .filter(lock -> pointer.stable() == (from.stable() == file.after() ? lock.release() : lock.former()))
+                .isPresent();
     }
 
     private static Cohort drawCohort(RolloutRecord next, PointerMove move, Set<InstanceRef> silent, Cohort before) {

@@ -2,10 +2,8 @@ package dev.attune.services.rollouts;
 
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlan;
-import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
-import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -14,11 +12,14 @@ import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.record.Target;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.WriteResults;
@@ -27,10 +28,12 @@ import dev.attune.services.pipeline.ReleaseGate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Plans the transactions that end the delivery of an ordinary write outside the coordinator's steps. Thread-safe; blocks. */
 final class WriteEnding {
@@ -47,11 +50,15 @@ final class WriteEnding {
      *
      * @param failure why the write is rolled back at once; empty if the rollout takes it over
      */
-    Transition.Part planStart(StoreView view, RolloutPlan written, Optional<String> failure) {
+    Transition.Part planStart(StoreView view, RolloutRecord write, Optional<String> failure) {
+        RolloutPlan written = write.plan();
+        long number = write.number();
         Map<FileMove, Pointer> current = new LinkedHashMap<>();
         for (FileMove each : written.files()) {
-            Pointer pointer = readPointer(view, each.file());
-            if (pointer.stable() == each.after() && pointer.findRollout() == 0) current.put(each, pointer);
+            Pointer pointer = StoredPointers.read(view, each.file());
+            if (pointer.hold() == null && pointer.stable() == each.after())
+                pointer = pointer.withLock(RolloutLock.of(number, each.after(), each.before()));
+            if (pointer.findLock(number).isPresent()) current.put(each, pointer);
         }
         if (current.isEmpty()) return join(List.of());
         RolloutCounter counter = RolloutCounter.read(view, written.environment());
@@ -61,43 +68,92 @@ final class WriteEnding {
                 .orElse(started);
         List<Transition.Part> parts = new ArrayList<>();
         parts.add(new Transition.Part(List.of(counter.unchanged()), counter.store(record.toHistory())));
-        current.forEach((move, pointer) -> parts.add(put(
+        current.forEach((move, pointer) -> parts.add(StoredPointers.planMove(
+                view,
                 move.file(),
-                pointer,
                 failure.isPresent()
-                        ? pointer.returnTo(move.before(), readHash(view, move))
-                        : pointer.withHold(RolloutLock.of(record.number(), move.after(), move.before())))));
+                        ? pointer.endChanges(Set.of(number), true, StoredPointers.findHashes(view, move.file()))
+                        : pointer.withoutLock(number)
+                                .withLock(pointer.findLock(number).orElseThrow().passTo(record.number())),
+                audit.millis())));
         ChangeCompletion.planReopening(view, record).ifPresent(parts::add);
         if (failure.isPresent()) parts.add(recordEnd("rollout", record));
         return join(parts);
     }
 
+    /** Plans the unlocking of the files of a write that has succeeded. */
+    Transition.Part planUnlock(StoreView view, RolloutRecord write) {
+        return join(write.plan().files().stream()
+                .map(each -> StoredPointers.planMove(
+                        view,
+                        each.file(),
+                        StoredPointers.read(view, each.file()).withoutLock(write.number()),
+                        audit.millis()))
+                .toList());
+    }
+
     /** Returns the moves of an urgent write from the releases before those that it replaces, so that its rollback does not bring them back. */
-    static List<FileMove> skipReplaced(StoreView view, List<FileMove> moves) {
+    static List<FileMove> skipReplaced(StoreView view, List<FileMove> moves, Set<Long> replaced) {
         List<FileMove> undoable = new ArrayList<>();
         for (FileMove each : moves) {
             long before = view.get(FileKeys.pointer(each.file()))
-                    .map(Pointer::decode)
-                    .map(Pointer::hold)
-                    .map(RolloutLock::former)
+                    .map(stored -> StoredPointers.readUndone(view, each.file(), replaced)
+                            .stable())
                     .orElse(each.before());
             if (before != each.after()) undoable.add(new FileMove(each.file(), before, each.after()));
         }
         return undoable;
     }
 
-    /** Plans the end of a rollout that an urgent write replaces. Its other files return to their earlier releases. */
-    Transition.Part planReplacement(StoreView view, ReleaseGate.AdmittedPlan plan, PlannedWrites writes, long number) {
-        Bytes key = RolloutKeys.record(plan.files().get(0).file().environment(), number);
-        KeyValue stored = view.get(key).orElseThrow();
+    /** Plans the end of the rollouts that an urgent write replaces. Their other files return to their earlier releases. */
+    Transition.Part planReplacement(
+            StoreView view, ReleaseGate.AdmittedPlan plan, PlannedWrites writes, Set<Long> replaced) {
+        List<Transition.Part> parts = new ArrayList<>();
+        Set<Coordinate> files = new LinkedHashSet<>();
+        for (long number : replaced) {
+            KeyValue stored =
+                    view.get(RolloutKeys.record(plan.environment(), number)).orElseThrow(view::outdated);
+            RolloutRecord running = RolloutRecordCodec.decodeRecord(stored.value());
+            if (running.phase() != Phase.QUEUED) running.plan().files().forEach(each -> files.add(each.file()));
+            parts.add(planEnd(view, plan, stored));
+        }
+        Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
+        writes.moves().forEach(each -> urgent.put(each.file(), each));
+        for (Coordinate file : files) {
+            PlannedWrites.Move own = urgent.get(file);
+            if (own != null && !(own.plan() instanceof FilePlan.Unchanged)) continue;
+            Pointer pointer = StoredPointers.read(view, file);
+            boolean stays = own != null && own.before() == pointer.stable();
+            parts.add(StoredPointers.planMove(
+                    view,
+                    file,
+                    pointer.endChanges(replaced, !stays, StoredPointers.findHashes(view, file)),
+                    audit.millis()));
+        }
+        return join(parts);
+    }
+
+    /** An ended rollout restarts nobody, so its reason says who still runs its values. */
+    private static String describeRestarted(StoreView view, RolloutRecord running) {
+        if (!running.plan().restarts().isRequested()) return "";
+        boolean any = view.range(RolloutKeys.instances(running.environment(), running.number())).stream()
+                .map(each -> Target.decode(each).progress())
+                .anyMatch(each -> each.restarted() && each.state() != InstanceState.REVERTED);
+        return any ? "; the instances that it has restarted keep its values until their next restart" : "";
+    }
+
+    private Transition.Part planEnd(StoreView view, ReleaseGate.AdmittedPlan plan, KeyValue stored) {
+        Bytes key = stored.key();
         RolloutRecord running = RolloutRecordCodec.decodeRecord(stored.value());
         boolean used = running.plan().isPublished()
+                || running.phase() == Phase.STAGE
                 || running.phase() == Phase.DO_COMMIT
                 || running.phase() == Phase.ROLLING_BACK;
         String author = plan.metadata().author();
         RolloutRecord ended = running.movedTo(
                 used ? Phase.ROLLED_BACK : Phase.ABORTED,
-                running.phase().isUndo() ? running.reason() : "an urgent write by " + author + " replaced it",
+                (running.phase().isUndo() ? running.reason() : "an urgent write by " + author + " replaced it")
+                        + describeRestarted(view, running),
                 audit.millis());
         List<Transition.Part> parts = new ArrayList<>();
         parts.add(new Transition.Part(
@@ -105,16 +161,7 @@ final class WriteEnding {
                 List.of(
                         Operation.Put.of(key, RolloutRecordCodec.encode(ended.toHistory())),
                         WriteResults.of(ended, WriteResults.NO_REPORTS).store(stored.createRevision()))));
-        Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
-        writes.moves().forEach(each -> urgent.put(each.file(), each));
-        for (FileMove each : running.plan().files()) {
-            PlannedWrites.Move own = urgent.get(each.file());
-            if (own != null && !(own.plan() instanceof FilePlan.Unchanged)) continue;
-            Pointer pointer = readPointer(view, each.file());
-            boolean stays = own != null && own.before() == pointer.stable();
-            Pointer next = stays ? pointer.withHold(null) : pointer.returnTo(each.before(), readHash(view, each));
-            parts.add(put(each.file(), pointer, next));
-        }
+
         changes.ended(ended).ifPresent(parts::add);
         parts.add(recordEnd(author, ended));
         return join(parts);
@@ -126,23 +173,6 @@ final class WriteEnding {
         records.add(audit.record(
                 who, "rollout." + event, ended.environment() + "/rollout " + ended.number(), ended.reason()));
         return new Transition.Part(List.of(), records);
-    }
-
-    private static Pointer readPointer(StoreView view, Coordinate file) {
-        return Pointer.decode(view.get(FileKeys.pointer(file)).orElseThrow(() -> FilePlanner.notFound(file)));
-    }
-
-    private static String readHash(StoreView view, FileMove move) {
-        if (move.before() == 0) return "";
-        return StoredRelease.decode(view.get(FileKeys.release(move.file(), move.before()))
-                        .orElseThrow(() -> FilePlanner.notFound(move.file())))
-                .release()
-                .sha256();
-    }
-
-    private static Transition.Part put(Coordinate file, Pointer read, Pointer next) {
-        Operation.Txn move = FilePlanner.settle(file, read, next);
-        return new Transition.Part(move.compares(), move.then());
     }
 
     private static Transition.Part join(List<Transition.Part> parts) {

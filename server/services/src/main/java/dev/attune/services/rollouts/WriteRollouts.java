@@ -89,8 +89,9 @@ public final class WriteRollouts {
      * is the vote timeout.
      */
     public Optional<RolloutPlan> describe(StoreView view, InstanceDelivery.Order order, PlannedWrites writes) {
-        List<FileMove> moves =
-                order.replaced().isEmpty() ? writes.listMoves() : WriteEnding.skipReplaced(view, writes.listMoves());
+        List<FileMove> moves = order.replaced().isEmpty()
+                ? writes.listMoves()
+                : WriteEnding.skipReplaced(view, writes.listMoves(), order.replaced());
         return moves.isEmpty() ? Optional.empty() : Optional.of(toPlan(order, moves, true));
     }
 
@@ -157,22 +158,24 @@ public final class WriteRollouts {
 
     /** Returns the writes of an urgent order, together with the end of the rollouts that it replaces. */
     public PlannedWrites endReplaced(StoreView view, InstanceDelivery.Order order, PlannedWrites writes) {
-        PlannedWrites all = writes;
-        for (long number : order.replaced()) {
-            Transition.Part end = endings.planReplacement(view, order.plan(), writes, number);
-            all = all.with(end.compares(), end.writes());
-        }
-        return all;
+        if (order.replaced().isEmpty()) return writes;
+        Transition.Part end = endings.planReplacement(view, order.plan(), writes, order.replaced());
+        return writes.with(end.compares(), end.writes());
+    }
+
+    /** Plans the unlocking of the files of a write that has succeeded. */
+    public Transition.Part planUnlock(StoreView view, RolloutRecord write) {
+        return endings.planUnlock(view, write);
     }
 
     /** Plans the rollout that takes over a published write.  */
-    public Transition.Part planTakeover(StoreView view, RolloutPlan plan) {
-        return endings.planStart(view, plan, Optional.empty());
+    public Transition.Part planTakeover(StoreView view, RolloutRecord write) {
+        return endings.planStart(view, write, Optional.empty());
     }
 
     /** Plans like {@link #planTakeover}, for a write that is rolled back in the same transaction. */
-    public Transition.Part planRollback(StoreView view, RolloutPlan plan, String reason) {
-        return endings.planStart(view, plan, Optional.of(reason));
+    public Transition.Part planRollback(StoreView view, RolloutRecord write, String reason) {
+        return endings.planStart(view, write, Optional.of(reason));
     }
 
     /** Returns the open outcome of a write that this rollout decides. */

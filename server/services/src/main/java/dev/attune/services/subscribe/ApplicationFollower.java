@@ -444,7 +444,7 @@ final class ApplicationFollower {
             if (next.revision() <= before) continue;
             if (file.application().equals(application)) changed.add(file.file());
             changed.addAll(state.importers());
-            lock = Math.max(lock, next.findLock());
+            lock = Math.max(lock, state.findMover(next));
         }
         // The instances report on a locked release, so its update is not merged with others.
         if (lock != 0) notifyViews();

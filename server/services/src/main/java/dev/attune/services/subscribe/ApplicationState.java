@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,11 +70,8 @@ final class ApplicationState {
             return new Entry(file, revision, null, Map.of());
         }
 
-        /** Returns the number of the write or rollout that has locked the file; 0 for none. */
-        long findLock() {
-            return pointer == null || pointer.hold() == null
-                    ? 0
-                    : pointer.hold().rollout();
+        Optional<RolloutLock> findLock(long number) {
+            return pointer == null ? Optional.empty() : pointer.findLock(number);
         }
 
         /** Estimates the memory of this entry, without the parsed releases. */
@@ -226,21 +223,18 @@ final class ApplicationState {
 
     /** Returns the releases that this instance would get instead of the stable ones after the rollout's switch. */
     CanarySelection selectionAfter(InstanceSpec instance, long rollout) {
-        return selectLocked(instance, rollout, RolloutLock::release);
+        return selectLocked(instance, rollout, RolloutLock::apply);
     }
 
     /** Returns the releases that this instance would get instead of the stable ones after a rollback of the lock's holder. */
     CanarySelection selectionBefore(InstanceSpec instance, long lock) {
-        return selectLocked(instance, lock, RolloutLock::former);
+        return selectLocked(instance, lock, RolloutLock::undo);
     }
 
-    private CanarySelection selectLocked(InstanceSpec instance, long lock, ToLongFunction<RolloutLock> release) {
+    private CanarySelection selectLocked(InstanceSpec instance, long lock, BiFunction<RolloutLock, Long, Long> side) {
         Map<Coordinate, Long> chosen = new HashMap<>(selection(instance).releases());
-        held.forEach((file, pointer) -> {
-            RolloutLock hold = pointer.hold();
-            if (hold != null && hold.rollout() == lock)
-                chosen.put(file, pointer.findCanaryRelease(instance).orElse(release.applyAsLong(hold)));
-        });
+        held.forEach((file, pointer) -> pointer.findLock(lock)
+                .ifPresent(found -> chosen.put(file, side.apply(found, pointer.releaseFor(instance)))));
         return new CanarySelection(chosen);
     }
 
@@ -248,9 +242,31 @@ final class ApplicationState {
     long findSwitchRevision(long lock) {
         for (Coordinate file : held.keySet()) {
             Entry entry = entry(file);
-            if (entry != null && entry.findLock() == lock) return entry.revision;
+            if (entry != null && entry.findLock(lock).isPresent()) return entry.revision;
         }
         return 0;
+    }
+
+    /** Returns the write or rollout whose step has led to this entry; 0 if it holds no lock. */
+    long findMover(Entry next) {
+        if (next.pointer == null) return 0;
+        Pointer last = held.get(next.file);
+        for (RolloutLock each : next.pointer.locks()) {
+            RolloutLock old =
+                    last == null ? null : last.findLock(each.rollout()).orElse(null);
+            if (last == null
+                    || old == null
+                    || !old.cohort().equals(each.cohort())
+                    || (last.stable() == old.release()) != (next.pointer.stable() == each.release()))
+                return each.rollout();
+        }
+        return 0;
+    }
+
+    /** Returns whether another change is in progress in a file with this lock. */
+    boolean sharesFile(long lock) {
+        return held.values().stream()
+                .anyMatch(pointer -> pointer.findLock(lock).isPresent() && pointer.second() != null);
     }
 
     /** Returns the entry of a pointer that has just moved. If it was only locked or unlocked, it keeps its revision, and causes no update. */

@@ -1,7 +1,6 @@
 package dev.attune.services.subscribe;
 
 import dev.attune.model.config.ConfigUpdate;
-import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,10 +14,13 @@ record ProposedFiles(
     /** Returns the applications that the new releases import from. Only files of the followed applications count. */
     Set<String> listImports() {
         Set<String> imported = new HashSet<>();
-        for (Coordinate file : proposal.pointers().keySet()) {
-            Loaded release = applications.contains(file.application()) ? proposal.load(file, reader) : null;
-            if (release != null) release.imports().forEach(each -> imported.add(each.application()));
-        }
+        proposal.pointers().forEach((file, pointer) -> {
+            if (!applications.contains(file.application())) return;
+            for (long number : pointer.served()) {
+                Loaded release = proposal.load(file, number, reader);
+                if (release != null) release.imports().forEach(each -> imported.add(each.application()));
+            }
+        });
         return imported;
     }
 
@@ -30,10 +32,8 @@ record ProposedFiles(
             long number = pointer.releaseFor(instance);
             proposed.put(
                     ApplicationState.Address.of(file),
-                    Optional.ofNullable(
-                            proposal.creates(file, number)
-                                    ? proposal.load(file, reader)
-                                    : state.release(file, number)));
+                    Optional.ofNullable(proposal.load(file, number, reader))
+                            .or(() -> Optional.ofNullable(state.release(file, number))));
         });
         return state.difference(view, state.selection(instance), proposed);
     }

@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 public final class ProposedWrite {
     private final List<KeyValue> writes;
     private final Map<Coordinate, Pointer> pointers = new LinkedHashMap<>();
-    private final Map<Coordinate, StoredRelease> releases = new HashMap<>();
-    private final Map<Coordinate, Loaded> parsed = new ConcurrentHashMap<>();
+    private final Map<ApplicationState.Held, StoredRelease> releases = new HashMap<>();
+    private final Map<ApplicationState.Held, Loaded> parsed = new ConcurrentHashMap<>();
 
     private ProposedWrite(List<KeyValue> writes) {
         this.writes = writes;
         for (KeyValue each : writes) {
             FileKeys.Address address = FileKeys.parse(each.key());
             if (address.isPointer()) pointers.put(address.file(), Pointer.decode(each));
-            else releases.put(address.file(), StoredRelease.decode(each));
+            else releases.put(new ApplicationState.Held(address.file(), address.release()), StoredRelease.decode(each));
         }
     }
 
@@ -77,18 +77,13 @@ public final class ProposedWrite {
         return pointers;
     }
 
-    /** Returns the new release of a file; null if it has none, as for a deletion. */
-    @Nullable Loaded load(Coordinate file, ApplicationReader reader) {
-        StoredRelease stored = releases.get(file);
+    /** Returns a release of a file; null unless the write creates it. */
+    @Nullable Loaded load(Coordinate file, long number, ApplicationReader reader) {
+        ApplicationState.Held release = new ApplicationState.Held(file, number);
+        StoredRelease stored = releases.get(release);
         Pointer pointer = pointers.get(file);
         if (stored == null || pointer == null) return null;
         return parsed.computeIfAbsent(
-                file, same -> reader.parse(file, pointer, stored, () -> ParsedRelease.of(file, pointer, stored)));
-    }
-
-    /** Returns whether this is the number of the file's new release. */
-    boolean creates(Coordinate file, long number) {
-        StoredRelease stored = releases.get(file);
-        return stored != null && stored.release().number() == number;
+                release, same -> reader.parse(file, pointer, stored, () -> ParsedRelease.of(file, pointer, stored)));
     }
 }

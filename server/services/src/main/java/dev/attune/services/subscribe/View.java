@@ -107,7 +107,8 @@ final class View {
         return new ReleaseEffect(
                 build(state, new Switch(now, before)).update(),
                 build(state, new Switch(before, now)).update(),
-                due.unaffected() != null || lock >= RolloutLock.FIRST_WRITE);
+                due.unaffected() != null || lock >= RolloutLock.FIRST_WRITE,
+                state.sharesFile(lock));
     }
 
     /** Returns the update from one selection to another. It has no files if nothing would change. */

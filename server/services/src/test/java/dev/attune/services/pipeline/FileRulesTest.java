@@ -27,7 +27,7 @@ final class FileRulesTest extends InMemoryServerFixture {
         String file = file("late", "orders", "app.yaml");
         put("late", "orders", "app.yaml", "v: 1\n");
         call("PUT", file + "/gray/canary", "{\"text\":\"v: 2\\n\",\"percent\":10}");
-        put("late", "orders", "app.yaml", "v: 1\nfix: 1\n");
+        put("late", "orders", "app.yaml", "v: 4\nfix: 1\n");
 
         HttpResponse<String> refused = call("POST", file + "/gray/canary/promote", "");
 
@@ -36,7 +36,7 @@ final class FileRulesTest extends InMemoryServerFixture {
                 .contains("release 3")
                 .contains("would be undone")
                 .contains("set the rule again");
-        assertThat(call("GET", file, "").body()).isEqualTo("v: 1\nfix: 1\n");
+        assertThat(call("GET", file, "").body()).isEqualTo("v: 4\nfix: 1\n");
         call("PUT", file + "/gray/canary", "{\"text\":\"v: 2\\nfix: 1\\n\",\"percent\":10}");
         assertThat(call("POST", file + "/gray/canary/promote", "").statusCode()).isEqualTo(204);
         call("PUT", file + "/gray/other", "{\"text\":\"v: 5\\n\",\"percent\":10}");

@@ -22,6 +22,9 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -34,12 +37,15 @@ import dev.attune.services.secrets.Secrets;
 import dev.attune.store.StagedTxn;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares desired files with the stored ones, for one request. */
@@ -56,6 +62,8 @@ final class FilePreparer {
     private final SourceRef source;
     private final String from;
     private final Map<Coordinate, EmergencyValues> emergencies;
+    // The releases that each rollout started with.
+    private final Map<Long, Map<Coordinate, Long>> rollouts = new HashMap<>();
     private long currentBytes;
     // Settings, fingerprints of secrets, and what encryption adds to the contents.
     private long addedBytes;
@@ -108,7 +116,12 @@ final class FilePreparer {
         Optional<StoredRelease> current = readRelease(file, base);
         return compare(
                 desired,
-                new Stored(file, pointer.map(Pointer::hold), current, settings, ManagedFile.decode(found.get(2))));
+                new Stored(
+                        file,
+                        pointer.map(Pointer::locks).orElse(List.of()),
+                        current,
+                        settings,
+                        ManagedFile.decode(found.get(2))));
     }
 
     /** Prepares a file that the caller retains. Fails with {@code TOO_LARGE} once the replaced contents take too much memory. */
@@ -135,10 +148,29 @@ final class FilePreparer {
 
     private record Stored(
             Coordinate file,
-            Optional<RolloutLock> rollout,
+            List<RolloutLock> locks,
             Optional<StoredRelease> current,
             FileSettings settings,
             ManagedFile managed) {}
+
+    /** Returns the contents that are being delivered: as they are now, and as they were before other writes were merged into them. */
+    private Stream<Bytes> readIncoming(Stored stored) {
+        Stream<Long> original = stored.locks.stream()
+                .filter(lock -> !lock.isOfWrite())
+                .flatMap(lock -> Stream.ofNullable(rollouts.computeIfAbsent(
+                                lock.rollout(), number -> readRollout(stored.file.environment(), number))
+                        .get(stored.file)));
+        return Stream.concat(stored.locks.stream().map(RolloutLock::release), original)
+                .distinct()
+                .flatMap(number -> readRelease(stored.file, number).stream())
+                .map(each -> each.release().text());
+    }
+
+    private Map<Coordinate, Long> readRollout(String environment, long number) {
+        return reads.one(RolloutKeys.record(environment, number), level).stream()
+                .flatMap(each -> RolloutRecordCodec.decodeRecord(each.value()).plan().files().stream())
+                .collect(Collectors.toMap(FileMove::file, FileMove::after));
+    }
 
     private PreparedFile compare(DesiredFile desired, Stored stored) {
         Coordinate file = stored.file;
@@ -163,19 +195,17 @@ final class FilePreparer {
                 matcher,
                 PreparedFile.Effects.NONE);
         if (base64 == null) {
-            DriftState state =
-                    stored.rollout.filter(each -> each.release() == 0).isPresent()
-                            ? DriftState.RELEASING
-                            : DriftState.DELETED;
-            return result.apply(base == 0 && stored.rollout.isEmpty() ? DriftState.SAME : state, given);
+            DriftState state = stored.locks.stream().anyMatch(each -> each.release() == 0)
+                    ? DriftState.RELEASING
+                    : DriftState.DELETED;
+            return result.apply(base == 0 && stored.locks.isEmpty() ? DriftState.SAME : state, given);
         }
         boolean sameFormat = stored.current
                 .filter(each -> each.formatOf(file.file()) == format)
                 .isPresent();
         // A current release whose instances have not confirmed it can still be rolled back.
-        DriftState same = stored.rollout.filter(lock -> lock.release() == base).isPresent()
-                ? DriftState.RELEASING
-                : DriftState.SAME;
+        DriftState same =
+                stored.locks.stream().anyMatch(lock -> lock.release() == base) ? DriftState.RELEASING : DriftState.SAME;
         if (sameFormat && given.equals(current)) return result.apply(same, given);
         SecretTransfer transfer = from.equals(file.environment())
                 ? new SecretTransfer(given, Map.of(), List.of())
@@ -188,13 +218,12 @@ final class FilePreparer {
         Bytes declared = matcher.reuse(encrypted.bytes(), current);
         addedBytes += 2L * Math.max(0, declared.size() - given.size());
 
-        Optional<StoredRelease> incoming =
-                readRelease(file, stored.rollout.map(RolloutLock::release).orElse(0L));
         Bytes content = sameFormat ? tuning.preview(file, declared, level) : declared;
         if (sameFormat && content.equals(current)) return result.apply(same, content);
-        if (incoming.map(each -> each.release().text())
-                .filter(text -> matcher.reuse(content, text).equals(text))
-                .isPresent()) return result.apply(DriftState.RELEASING, content);
+        if (readIncoming(stored)
+                .anyMatch(text -> matcher.reuse(content, text).equals(text)
+                        || matcher.reuse(declared, text).equals(text)))
+            return result.apply(DriftState.RELEASING, content);
         PreparedFile changed = result.apply(base == 0 ? DriftState.NEW : DriftState.CHANGED, content);
         return changed.with(findEffects(changed, format, transfer));
     }

@@ -1,0 +1,87 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyMerge;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.RolloutLock;
+import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.record.Target;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.ClusterFeature;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.RolloutIndexCache;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides whether a rollout lets a write of other keys into its file. Thread-safe; blocks. */
+final class RunningRollouts {
+    private final KeyspaceClient store;
+    private final RolloutIndexCache index;
+
+    RunningRollouts(KeyspaceClient store, RolloutIndexCache index) {
+        this.store = store;
+        this.index = index;
+    }
+
+    /** Returns the plan of a rollout that admits such writes. One without stages or restarts lasts seconds, so only an urgent write joins it. */
+    Optional<RolloutPlan> findOpen(StoreView view, String environment, RolloutLock lock, boolean urgent) {
+        if (lock.isOfWrite()) return Optional.empty();
+        view.beforeWaiting();
+        return view.get(RolloutKeys.record(environment, lock.rollout()))
+                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()).plan())
+                .filter(plan -> plan.strategy() instanceof Strategy.Progressive
+                        || (urgent && !plan.isDirect())
+                        || restarts(view, environment, lock))
+                .filter(plan -> store.supports(ClusterFeature.MERGED_WRITES));
+    }
+
+    private static boolean restarts(StoreView view, String environment, RolloutLock lock) {
+        return view.range(RolloutKeys.instances(environment, lock.rollout())).stream()
+                .map(each -> Target.decode(each).progress())
+                .anyMatch(each -> each.restarted() || each.state() == InstanceState.RESTART_PENDING);
+    }
+
+    /** Returns the rollouts that wait for one of these files. Their contents are fixed, so they would undo a write. */
+    Set<Long> listQueued(List<FileSnapshot> files) {
+        Set<Coordinate> locked = files.stream()
+                .filter(each -> each.pointer().map(Pointer::hold).isPresent())
+                .map(FileSnapshot::file)
+                .collect(Collectors.toSet());
+        if (locked.isEmpty()) return Set.of();
+        StoreView view = files.get(0).view();
+        view.beforeWaiting();
+        return index.list(files.get(0).file().environment(), view.level()).records().stream()
+                .filter(each -> each.phase() == Phase.QUEUED
+                        && each.plan().files().stream().anyMatch(move -> locked.contains(move.file())))
+                .map(RolloutRecord::number)
+                .collect(Collectors.toSet());
+    }
+
+    /** See {@link WritePipeline#findHolder}. */
+    long findHolder(FileSnapshot snapshot, String key) {
+        Pointer pointer = snapshot.pointer().orElse(null);
+        RolloutLock lock = pointer == null ? null : pointer.hold();
+        if (pointer == null || lock == null || lock.isOfWrite()) return 0;
+        RolloutLock second = pointer.second();
+        if (second != null && !second.isOfWrite()) return second.rollout();
+        boolean free = findOpen(snapshot.view(), snapshot.file().environment(), lock, false)
+                        .isPresent()
+                && listQueued(List.of(snapshot)).isEmpty()
+                && VersionMerger.parse(snapshot, lock.former())
+                        .flatMap(before -> VersionMerger.parse(snapshot, lock.release())
+                                .filter(after ->
+                                        !KeyMerge.overlaps(before, before, List.of(KeyEdit.remove(key)), after)))
+                        .isPresent();
+        return free ? 0 : lock.rollout();
+    }
+}

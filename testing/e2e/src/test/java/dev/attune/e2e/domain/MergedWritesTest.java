@@ -1,0 +1,149 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.attune.client.config.Config;
+import dev.attune.client.config.ConfigChange;
+import dev.attune.client.config.ConfigParticipant;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One file has a canary rule for both instances, and a rollout in its first stage, while people write its other keys. */
+@DisplayName("R13: a change owns its keys, not its file")
+final class MergedWritesTest extends VotingFixture {
+    private static final String STAGED = " --strategy staged --stage 1:3600";
+    private final List<Config> fleet = new ArrayList<>();
+
+    private void start(ConfigParticipant participant) {
+        put(file, "size=1\nmode=old\n");
+        node.ok("size=1\nmode=old\ntrial=on\n", "canary", "set", file, "trial", "--percent", "100", "-f", "-");
+        fleet.clear();
+        List.of("i1", "i2").forEach(id -> fleet.add(connect(id, participant)));
+        ok(release("mode=new") + STAGED);
+        awaitFleet("1 new on", "1 old on");
+    }
+
+    private void awaitFleet(String... values) {
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(fleet)
+                .map(each -> String.join(
+                        " ", each.getString("size", ""), each.getString("mode", ""), each.getString("trial", "off")))
+                .containsExactlyInAnyOrder(values));
+    }
+
+    private String release(String edit) {
+        return "release " + environment + " --set orders/app.properties:" + edit;
+    }
+
+    private void end(String command) {
+        ok("rollout " + command + " " + environment + " 1");
+        exits(command.equals("abort") ? 9 : 0, "rollout watch " + environment + " 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"advance, new, ''", "abort, old, ''", "advance, new, ' --strategy atomic'"})
+    void writeOfAnotherKey_reachesAll_andOutlivesTheRollout(String command, String mode, String options) {
+        start(new Pool());
+        ok("set " + file + " size 2" + options);
+        awaitFleet("2 new on", "2 old on");
+        assertThat(exits(1, "set " + file + " mode other")).contains("Rollout 1");
+        assertThat(exits(1, release("size=3") + STAGED)).contains("Rollout 1");
+
+        end(command);
+
+        awaitFleet("2 " + mode + " on", "2 " + mode + " on");
+        assertThat(ok("get " + file)).isEqualTo("size=2\nmode=" + mode + "\n");
+        ok("canary release " + file + " trial");
+        assertThat(ok("get " + file)).isEqualTo("size=2\nmode=" + mode + "\ntrial=on\n");
+    }
+
+    @Test
+    void undoOfTheCompletedRollout_keepsTheWrite() throws Exception {
+        start(new Pool());
+        ok("set " + file + " size 2");
+        end("advance");
+
+        rest().call("POST", "/api/v1/envs/" + environment + "/rollouts/1/rollback", "");
+
+        awaitFleet("2 old on", "2 old on");
+    }
+
+    @Test
+    void eachInstance_votesOnItsOwnVersion() {
+        start(new Pool() {
+            @Override
+            public Optional<String> prepare(ConfigChange change) {
+                return Optional.of("too small for the new mode")
+                        .filter(reason -> change.after().keys().values().containsAll(List.of("0", "new")));
+            }
+        });
+        assertThat(exits(1, "set " + file + " size 0")).contains("Nothing was published", "too small");
+    }
+
+    @Test
+    void eachVersion_isValidated_butCannotRefuseAnUrgentWrite() {
+        put(
+                environment + "/orders/schema.json",
+                """
+        {"if": {"properties": {"mode": {"const": "new"}}, "required": ["mode"]}, "then": {"required": ["size"]}}""");
+        ok("settings file " + file + " --schema schema.json");
+        start(new Pool());
+        assertThat(node.cli().run("", "unset", file, "size").toString()).contains("Together with rollout 1");
+        ok("unset " + file + " size --strategy immediate");
+        assertThat(ok("get " + file)).isEqualTo("mode=old\n");
+    }
+
+    @Test
+    void failedWrite_isUndoneInEveryVersion_althoughTheRolloutIsAbortedMeanwhile() {
+        start(new SlowApplier());
+        var failing = putAsync("app.properties/keys/size", "9");
+        await().forever().until(() -> ok("get " + file).contains("size=9"));
+        ok("rollout abort " + environment + " 1");
+        unblocked.countDown();
+
+        assertThat(failing.join().statusCode()).isIn(202, 412);
+        exits(9, "rollout watch " + environment + " 1");
+        awaitFleet("1 old on", "1 old on");
+    }
+
+    @Test
+    void urgentWrite_endsTheRollout_onlyIfItNamesOneOfItsKeys() {
+        start(new Pool());
+        ok("set " + file + " size 2 --emergency -m incident");
+        awaitFleet("2 new on", "2 old on");
+
+        ok("set " + file + " mode old --emergency -m incident");
+
+        awaitFleet("2 old on", "2 old on");
+        assertThat(exits(9, "rollout watch " + environment + " 1")).contains("replaced it");
+    }
+
+    @Test
+    void queuedRollout_undoesNoWrite() {
+        start(new Pool());
+        ok(release("mode=next") + " --strategy atomic --if-busy queue");
+        exits(1, "set " + file + " size 2");
+
+        ok("set " + file + " size 2 --strategy immediate");
+
+        assertThat(exits(8, "rollout watch " + environment + " 2")).contains("replaced it");
+        awaitFleet("2 new on", "2 old on");
+    }
+
+    @Test
+    void sameCommit_changesNothing() throws Exception {
+        start(new Pool());
+        ok("set " + file + " size 2");
+        write("source/app.properties", "size=1\nmode=new\n");
+
+        assertThat(ok("apply " + environment + "/orders source --dry-run")).contains("1 in a rollout");
+        assertThat(putAsync("app.properties", "size=2\nmode=old\n").join().statusCode())
+                .isEqualTo(200);
+    }
+}

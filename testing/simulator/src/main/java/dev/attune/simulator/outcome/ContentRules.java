@@ -1,5 +1,8 @@
 package dev.attune.simulator.outcome;
 
+import java.util.Objects;
+import java.util.HashSet;
+import java.util.Set;
 import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.WriteHistory.ListedRelease;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
@@ -13,10 +16,15 @@ import java.util.TreeMap;
 final class ContentRules {
     private final FileWrites writes;
     private final Map<String, RecordedWrite> byId = new HashMap<>();
-    private final Map<String, String> expected = new TreeMap<>();
+    // A key has two possible values after a whole content that may have been merged into its rollout.
+private final Map<String, Set<String>> expected = new TreeMap<>();
+private final List<RolledOutKey> rolledOut = new ArrayList<>();
     private final Map<String, RecordedWrite> lastWriters = new HashMap<>();
 
-    ContentRules(FileWrites writes) {
+    /** While a rollout runs, other releases can have either side of its key. */
+private record RolledOutKey(RecordedWrite rollout, String key, Set<String> sides) {}
+
+ContentRules(FileWrites writes) {
         this.writes = writes;
         writes.all().forEach(each -> byId.put(each.id(), each));
     }
@@ -38,19 +46,39 @@ final class ContentRules {
         }
         for (ListedRelease release : writes.file().releases()) {
             List<RecordedWrite> authors = released.getOrDefault(release.number(), List.of());
-            for (RecordedWrite each : authors) {
-                expected.putAll(each.values());
-                each.values().keySet().forEach(key -> lastWriters.put(key, each));
-            }
-            if (!authors.isEmpty()) compare(release.values(), "release " + release.number());
-        }
-        compare(writes.file().values(), "the current release");
-    }
+            RecordedWrite creator = byId.get(release.write());
+if (creator != null && creator.mode() == RecordedWrite.Mode.ROLLOUT) addRollout(creator);
+authors.forEach(this::replay);
+if (!authors.isEmpty()) compare(release.values(), authors, "release " + release.number());
+}
+compare(writes.file().values(), List.of(), "the current release"); }
 
-    private void compare(Map<String, String> actual, String where) {
+private void addRollout(RecordedWrite rollout) {
+rollout.values().forEach((key, value) -> {
+Set<String> sides = new HashSet<>(expected.getOrDefault(key, Set.of()));
+sides.add(value);
+rolledOut.add(new RolledOutKey(rollout, key, sides));
+});
+}
+
+private void replay(RecordedWrite write) {
+write.values().forEach((key, value) -> {
+Set<String> possible = new HashSet<>(Set.of(value));
+if (write.values().size() > 1 && isSideOfRollout(write, key, value)) possible.addAll(expected.getOrDefault(key, Set.of()));
+expected.put(key, possible);
+lastWriters.put(key, write);
+});
+}
+
+private boolean isSideOfRollout(RecordedWrite write, String key, String value) {
+return rolledOut.stream().anyMatch(each -> each.key.equals(key) && each.sides.contains(value) && !each.rollout.equals(write) && each.rollout.overlaps(write));
+}
+
+    private void compare(Map<String, String> actual, List<RecordedWrite> authors, String where) {
         lastWriters.forEach((key, last) -> {
             String value = actual.getOrDefault(key, "");
-            if (value.equals(expected.put(key, value)) || mayBeSetSilently(key, value)) return;
+            if (authors.stream().anyMatch(each -> isSideOfRollout(each, key, value))) return;
+if (Objects.requireNonNull(expected.put(key, Set.of(value))).contains(value) || mayBeSetSilently(key, value)) return;
             RecordedWrite source = byId.get(value);
             if (source != null && writes.findOutcome(source) != Outcome.RELEASED)
                 writes.report(Violation.Kind.FAILED_VALUE_KEPT, source, where + " has the value of a failed write");

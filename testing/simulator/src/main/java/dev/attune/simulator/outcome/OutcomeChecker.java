@@ -22,7 +22,8 @@ public final class OutcomeChecker {
             FileWrites writes = new FileWrites(file, history.writes(), evidence, violations::add);
             new ContentRules(writes).check();
             writes.all().forEach(new ResponseRules(writes, evidence, history.healthyNodes())::check);
-            if (file.locked())
+            violations.addAll(checkCanaries(file, evidence));
+if (file.locked())
                 violations.add(new Violation(Violation.Kind.FILE_LOCKED, file.name() + " accepts no write"));
         }
         violations.addAll(checkInstances(history, evidence));
@@ -34,13 +35,22 @@ public final class OutcomeChecker {
         return checkInstances(history, new InstanceEvidence(history.events())).isEmpty();
     }
 
-    private static List<Violation> checkInstances(WriteHistory history, InstanceEvidence evidence) {
+    private static List<Violation> checkCanaries(FinalFile file, InstanceEvidence evidence) {
+List<Violation> violations = new ArrayList<>();
+file.canaries().forEach((application, values) -> {
+for (String each : evidence.find(values.values(), Long.MAX_VALUE, Kind.APPLYING, Kind.LOADED))
+ if (!InstanceEvent.applicationOf(each).equals(application))
+  violations.add(new Violation(Violation.Kind.CANARY_LEAKED, each + " ran " + values + " of the canary rule for " + application));
+});
+return violations;
+}
+
+private static List<Violation> checkInstances(WriteHistory history, InstanceEvidence evidence) {
         List<Violation> violations = new ArrayList<>();
         for (FinalInstance instance : history.instances()) {
             Map<String, String> current = new TreeMap<>();
             for (FinalFile file : history.files())
-                if (file.readers().contains(InstanceEvent.applicationOf(instance.name())))
-                    current.putAll(file.values());
+                current.putAll(file.valuesFor(InstanceEvent.applicationOf(instance.name())));
             boolean isTrue = instance.status() == ReportedStatus.BROKEN
                     ? evidence.find(current.values(), Long.MAX_VALUE, Kind.REJECTED, Kind.FAILED, Kind.IN_BAD_UPDATE)
                             .contains(instance.name())

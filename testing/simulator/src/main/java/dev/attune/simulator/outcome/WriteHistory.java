@@ -1,5 +1,6 @@
 package dev.attune.simulator.outcome;
 
+import java.util.TreeMap;
 import java.util.List;
 import java.util.Map;
 
@@ -27,13 +28,24 @@ public record WriteHistory(
      * @param readers the applications that read it, also through imports
      * @param releases its history, oldest first
      * @param values those of the current release
+ * @param canaries by application, the values that a canary rule has given its instances from the start
      */
     public record FinalFile(
             String name,
             List<String> readers,
             List<ListedRelease> releases,
             Map<String, String> values,
-            boolean locked) {}
+            boolean locked, Map<String, Map<String, String>> canaries) {
+/** Creates a file without canary rules. */
+public FinalFile(String name, List<String> readers, List<ListedRelease> releases, Map<String, String> values, boolean locked) { this(name, readers, releases, values, locked, Map.of()); }
+
+/** Returns the values that the instances of an application must get. */
+Map<String, String> valuesFor(String application) {
+if (!readers.contains(application)) return Map.of();
+Map<String, String> all = new TreeMap<>(values);
+all.putAll(canaries.getOrDefault(application, Map.of()));
+return all;
+}}
 
     /**
      * An entry of a file's history.

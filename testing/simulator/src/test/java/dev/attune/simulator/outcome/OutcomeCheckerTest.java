@@ -30,6 +30,7 @@ final class OutcomeCheckerTest {
     private Map<String, String> current = OLD;
     private boolean healthyNodes = true;
     private boolean locked;
+private Map<String, Map<String, String>> canaries = Map.of();
 
     OutcomeCheckerTest() {
         writes.add(
@@ -174,6 +175,33 @@ final class OutcomeCheckerTest {
     }
 
     @Test
+void writeDuringARollout_mustOutliveIt_andMustNotKeepItsValue() {
+writes.add(new RecordedWrite("new", Mode.ROLLOUT, "file", Map.of("a", "new"), 100, 200, WriteResponse.of(Outcome.ROLLED_BACK, "", "")));
+list("new", NEW, false);
+writeUrgently(Map.of("b", "urgent"), Map.of("a", "new", "b", "urgent"));
+expect(Violation.Kind.FAILED_VALUE_KEPT);
+
+current = OLD;
+expect(Violation.Kind.SUCCESS_UNDONE);
+
+current = Map.of("a", "old", "b", "urgent");
+expect();
+}
+
+@Test
+void valueOfACanaryRule_mustReachOnlyItsInstances() {
+did(ONE, Kind.APPLYING);
+canaries = Map.of("billing", Map.of("a", "new"));
+expect(Violation.Kind.CANARY_LEAKED);
+
+canaries = Map.of("orders", Map.of("a", "new"));
+expect();
+
+instances.add(new FinalInstance(ONE, OLD, ReportedStatus.CURRENT));
+expect(Violation.Kind.WRONG_STATUS);
+}
+
+@Test
     void historyThatContradictsTheResponse_isReported() {
         respond(Outcome.ROLLED_BACK, "");
         list("new", NEW, true);
@@ -253,7 +281,7 @@ final class OutcomeCheckerTest {
     }
 
     private List<Violation> check() {
-        FinalFile file = new FinalFile("file", List.of("orders"), releases, current, locked);
+        FinalFile file = new FinalFile("file", List.of("orders"), releases, current, locked, canaries);
         return OutcomeChecker.check(new WriteHistory(writes, events, List.of(file), instances, healthyNodes));
     }
 

@@ -67,12 +67,12 @@ final class RandomWriter {
         String key = file.keys().get(random.nextInt(file.keys().size()));
         String value = createValue(ValueEffect.draw(random.nextInt(1_000)));
         int percent = random.nextInt(100);
-        if (percent < 74) set(file, key, value);
-        else if (percent < 78) put(file, value);
-        else if (percent < 88) force(file, value, key, value);
-        else if (percent < 90) forceLastEdit(file);
-        else if (percent < 94) rollBack(file);
-        else if (percent < 97) releaseCanary(file, value);
+         if (percent < 71) set(file, key, value);
+        else if (percent < 75) put(file, value);
+        else if (percent < 85) force(file, value, key, value);
+        else if (percent < 87) forceLastEdit(file);
+        else if (percent < 91) rollBack(file);
+        else if (percent < 94) releaseCanary(file, value);
         else rollOut(file, key, value);
     }
 
@@ -166,12 +166,11 @@ final class RandomWriter {
                 .put("file", file.fileName())
                 .putObject("set")
                 .put(key, value);
-        if (random.nextBoolean())
-            body.put("strategy", "progressive")
+        if (random.nextInt(4) > 0) body.put("strategy", "progressive")
                     .putArray("stages")
                     .addObject()
                     .put("count", 1)
-                    .put("seconds", 1);
+                    .put("seconds", 1 + random.nextInt(3));
         write(value, Mode.ROLLOUT, file, Map.of(key, value), new Request("POST", toRolloutsPath(), body.toString()));
     }
 

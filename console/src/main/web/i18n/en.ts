@@ -90,7 +90,7 @@ export const en = {
   history: "History",
   notReleased: "Not released",
   open: "Open",
-  lockedBy: (rollout: number) => `Locked by rollout ${rollout}`,
+  lockedBy: (rollout: number) => `Rollout ${rollout} is changing this file`,
   deleteFile: "Delete file",
   current: "Current",
   close: "Close",

@@ -88,7 +88,7 @@ export const zh: Words = {
   history: "历史版本",
   notReleased: "未发布",
   open: "查看",
-  lockedBy: (rollout) => `已被发布单 #${rollout} 锁定`,
+  lockedBy: (rollout) => `发布单 #${rollout} 正在修改此文件`,
   deleteFile: "删除文件",
   current: "当前版本",
   close: "关闭",

@@ -34,7 +34,7 @@ public record CompatibilityLevel(int number) {
         TUNING_IMMEDIATE(2, "A tuning policy without a strategy changes its key at once, also without an envelope."),
         FLAG_OFF_FIRST(
                 2,
-                "A policy that turns a flag off aborts a rollout of its file, and acts again after a manual change."),
+                "A policy that turns a flag off aborts a rollout of that flag, and acts again after a manual change."),
         GUARD_SERIES_CHECKED(
                 2, "A rollout is refused if Prometheus has no series of a guard's metrics for the instances."),
         MISSING_KEY_REFUSES_CLIENTS(

@@ -19,8 +19,16 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.pipeline.DeliveryStatus;
+import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.InstanceDelivery;
+import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.PreparedWrite;
+import dev.attune.services.pipeline.ReleaseGate;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +68,35 @@ public final class SteppedRollouts {
                     moved |= writer.execute(rollout, next.get(), "rollout").succeeded();
             }
         }
+    }
+
+    /** Returns a delivery that asks no instance, but ends the rollouts that an urgent write replaces. */
+    public static InstanceDelivery createDelivery(Keyspace keyspace, Clock clock) {
+        WriteEnding endings = new WriteEnding(new KeyspaceClient(keyspace), new Audit(clock));
+        return new InstanceDelivery() {
+            @Override
+            public Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
+                return Set.of();
+            }
+
+            @Override
+            public void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {}
+
+            @Override
+            public void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {}
+
+            @Override
+            public PreparedWrite prepare(StoreView view, InstanceDelivery.Order order) {
+                PlannedWrites writes = order.plan().toWrites();
+                Transition.Part end = endings.planReplacement(view, order.plan(), writes, order.replaced());
+                return new PreparedWrite(order.plan(), writes.with(end.compares(), end.writes()), DeliveryStatus.NONE);
+            }
+
+            @Override
+            public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
+                return DryRunVote.NO_VOTERS;
+            }
+        };
     }
 
     /** What a judge says of the present step. */

@@ -192,7 +192,7 @@ class ConsoleIT extends ConsoleFixture {
     void runningRollout_isLinkedFromItsFile_pausedAndAdvanced() throws Exception {
         rollOut("progressive", "23");
         browser.turnTo("envs/prod/apps/orders/files/application.yaml");
-        browser.sees("Locked by rollout");
+        browser.sees("is changing this file");
         browser.click("Open");
         browser.sees("Applied 1");
         browser.page().locator("main").getByText("Pause").click();

@@ -67,8 +67,8 @@ public record Violation(Kind kind, String detail) {
         SUCCESS_UNDONE,
         /** A value that was refused or rolled back is current, or is part of a later release (R13). */
         FAILED_VALUE_KEPT,
-/** An instance ran the value of a canary rule that does not select it (R13). */
-CANARY_LEAKED,
+        /** An instance ran the value of a canary rule that does not select it (R13). */
+        CANARY_LEAKED,
         /** A write succeeded, but an application that voted for it never ran it (R13). */
         UNCONFIRMED_SUCCESS,
         /** A write succeeded without the vote of a running application, and does not name it (R13). */

@@ -1,15 +1,15 @@
 package dev.attune.simulator.outcome;
 
-import java.util.Objects;
-import java.util.HashSet;
-import java.util.Set;
 import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.WriteHistory.ListedRelease;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Replays the released writes of a file, and compares the result with each release and with the current values. */
@@ -17,14 +17,14 @@ final class ContentRules {
     private final FileWrites writes;
     private final Map<String, RecordedWrite> byId = new HashMap<>();
     // A key has two possible values after a whole content that may have been merged into its rollout.
-private final Map<String, Set<String>> expected = new TreeMap<>();
-private final List<RolledOutKey> rolledOut = new ArrayList<>();
+    private final Map<String, Set<String>> expected = new TreeMap<>();
+    private final List<RolledOutKey> rolledOut = new ArrayList<>();
     private final Map<String, RecordedWrite> lastWriters = new HashMap<>();
 
     /** While a rollout runs, other releases can have either side of its key. */
-private record RolledOutKey(RecordedWrite rollout, String key, Set<String> sides) {}
+    private record RolledOutKey(RecordedWrite rollout, String key, Set<String> sides) {}
 
-ContentRules(FileWrites writes) {
+    ContentRules(FileWrites writes) {
         this.writes = writes;
         writes.all().forEach(each -> byId.put(each.id(), each));
     }
@@ -47,38 +47,45 @@ ContentRules(FileWrites writes) {
         for (ListedRelease release : writes.file().releases()) {
             List<RecordedWrite> authors = released.getOrDefault(release.number(), List.of());
             RecordedWrite creator = byId.get(release.write());
-if (creator != null && creator.mode() == RecordedWrite.Mode.ROLLOUT) addRollout(creator);
-authors.forEach(this::replay);
-if (!authors.isEmpty()) compare(release.values(), authors, "release " + release.number());
-}
-compare(writes.file().values(), List.of(), "the current release"); }
+            if (creator != null && creator.mode() == RecordedWrite.Mode.ROLLOUT) addRollout(creator);
+            authors.forEach(this::replay);
+            if (!authors.isEmpty()) compare(release.values(), authors, "release " + release.number());
+        }
+        compare(writes.file().values(), List.of(), "the current release");
+    }
 
-private void addRollout(RecordedWrite rollout) {
-rollout.values().forEach((key, value) -> {
-Set<String> sides = new HashSet<>(expected.getOrDefault(key, Set.of()));
-sides.add(value);
-rolledOut.add(new RolledOutKey(rollout, key, sides));
-});
-}
+    private void addRollout(RecordedWrite rollout) {
+        rollout.values().forEach((key, value) -> {
+            Set<String> sides = new HashSet<>(expected.getOrDefault(key, Set.of()));
+            sides.add(value);
+            rolledOut.add(new RolledOutKey(rollout, key, sides));
+        });
+    }
 
-private void replay(RecordedWrite write) {
-write.values().forEach((key, value) -> {
-Set<String> possible = new HashSet<>(Set.of(value));
-if (write.values().size() > 1 && isSideOfRollout(write, key, value)) possible.addAll(expected.getOrDefault(key, Set.of()));
-expected.put(key, possible);
-lastWriters.put(key, write);
-});
-}
+    private void replay(RecordedWrite write) {
+        write.values().forEach((key, value) -> {
+            Set<String> possible = new HashSet<>(Set.of(value));
+            if (write.values().size() > 1 && isSideOfRollout(write, key, value))
+                possible.addAll(expected.getOrDefault(key, Set.of()));
+            expected.put(key, possible);
+            lastWriters.put(key, write);
+        });
+    }
 
-private boolean isSideOfRollout(RecordedWrite write, String key, String value) {
-return rolledOut.stream().anyMatch(each -> each.key.equals(key) && each.sides.contains(value) && !each.rollout.equals(write) && each.rollout.overlaps(write));
-}
+    private boolean isSideOfRollout(RecordedWrite write, String key, String value) {
+        return rolledOut.stream()
+                .anyMatch(each -> each.key.equals(key)
+                        && each.sides.contains(value)
+                        && !each.rollout.equals(write)
+                        && each.rollout.overlaps(write));
+    }
 
     private void compare(Map<String, String> actual, List<RecordedWrite> authors, String where) {
         lastWriters.forEach((key, last) -> {
             String value = actual.getOrDefault(key, "");
             if (authors.stream().anyMatch(each -> isSideOfRollout(each, key, value))) return;
-if (Objects.requireNonNull(expected.put(key, Set.of(value))).contains(value) || mayBeSetSilently(key, value)) return;
+            if (Objects.requireNonNull(expected.put(key, Set.of(value))).contains(value)
+                    || mayBeSetSilently(key, value)) return;
             RecordedWrite source = byId.get(value);
             if (source != null && writes.findOutcome(source) != Outcome.RELEASED)
                 writes.report(Violation.Kind.FAILED_VALUE_KEPT, source, where + " has the value of a failed write");

@@ -23,7 +23,7 @@ public final class OutcomeChecker {
             new ContentRules(writes).check();
             writes.all().forEach(new ResponseRules(writes, evidence, history.healthyNodes())::check);
             violations.addAll(checkCanaries(file, evidence));
-if (file.locked())
+            if (file.locked())
                 violations.add(new Violation(Violation.Kind.FILE_LOCKED, file.name() + " accepts no write"));
         }
         violations.addAll(checkInstances(history, evidence));
@@ -36,16 +36,18 @@ if (file.locked())
     }
 
     private static List<Violation> checkCanaries(FinalFile file, InstanceEvidence evidence) {
-List<Violation> violations = new ArrayList<>();
-file.canaries().forEach((application, values) -> {
-for (String each : evidence.find(values.values(), Long.MAX_VALUE, Kind.APPLYING, Kind.LOADED))
- if (!InstanceEvent.applicationOf(each).equals(application))
-  violations.add(new Violation(Violation.Kind.CANARY_LEAKED, each + " ran " + values + " of the canary rule for " + application));
-});
-return violations;
-}
+        List<Violation> violations = new ArrayList<>();
+        file.canaries().forEach((application, values) -> {
+            for (String each : evidence.find(values.values(), Long.MAX_VALUE, Kind.APPLYING, Kind.LOADED))
+                if (!InstanceEvent.applicationOf(each).equals(application))
+                    violations.add(new Violation(
+                            Violation.Kind.CANARY_LEAKED,
+                            each + " ran " + values + " of the canary rule for " + application));
+        });
+        return violations;
+    }
 
-private static List<Violation> checkInstances(WriteHistory history, InstanceEvidence evidence) {
+    private static List<Violation> checkInstances(WriteHistory history, InstanceEvidence evidence) {
         List<Violation> violations = new ArrayList<>();
         for (FinalInstance instance : history.instances()) {
             Map<String, String> current = new TreeMap<>();

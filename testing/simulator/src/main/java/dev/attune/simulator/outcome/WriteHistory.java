@@ -1,8 +1,8 @@
 package dev.attune.simulator.outcome;
 
-import java.util.TreeMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The writes of one environment, what its instances did, and its state after the faults have stopped. No two files have the same key.
@@ -28,24 +28,33 @@ public record WriteHistory(
      * @param readers the applications that read it, also through imports
      * @param releases its history, oldest first
      * @param values those of the current release
- * @param canaries by application, the values that a canary rule has given its instances from the start
+     * @param canaries by application, the values that a canary rule has given its instances from the start
      */
     public record FinalFile(
             String name,
             List<String> readers,
             List<ListedRelease> releases,
             Map<String, String> values,
-            boolean locked, Map<String, Map<String, String>> canaries) {
-/** Creates a file without canary rules. */
-public FinalFile(String name, List<String> readers, List<ListedRelease> releases, Map<String, String> values, boolean locked) { this(name, readers, releases, values, locked, Map.of()); }
+            boolean locked,
+            Map<String, Map<String, String>> canaries) {
+        /** Creates a file without canary rules. */
+        public FinalFile(
+                String name,
+                List<String> readers,
+                List<ListedRelease> releases,
+                Map<String, String> values,
+                boolean locked) {
+            this(name, readers, releases, values, locked, Map.of());
+        }
 
-/** Returns the values that the instances of an application must get. */
-Map<String, String> valuesFor(String application) {
-if (!readers.contains(application)) return Map.of();
-Map<String, String> all = new TreeMap<>(values);
-all.putAll(canaries.getOrDefault(application, Map.of()));
-return all;
-}}
+        /** Returns the values that the instances of an application must get. */
+        Map<String, String> valuesFor(String application) {
+            if (!readers.contains(application)) return Map.of();
+            Map<String, String> all = new TreeMap<>(values);
+            all.putAll(canaries.getOrDefault(application, Map.of()));
+            return all;
+        }
+    }
 
     /**
      * An entry of a file's history.

@@ -30,7 +30,7 @@ final class OutcomeCheckerTest {
     private Map<String, String> current = OLD;
     private boolean healthyNodes = true;
     private boolean locked;
-private Map<String, Map<String, String>> canaries = Map.of();
+    private Map<String, Map<String, String>> canaries = Map.of();
 
     OutcomeCheckerTest() {
         writes.add(
@@ -175,33 +175,40 @@ private Map<String, Map<String, String>> canaries = Map.of();
     }
 
     @Test
-void writeDuringARollout_mustOutliveIt_andMustNotKeepItsValue() {
-writes.add(new RecordedWrite("new", Mode.ROLLOUT, "file", Map.of("a", "new"), 100, 200, WriteResponse.of(Outcome.ROLLED_BACK, "", "")));
-list("new", NEW, false);
-writeUrgently(Map.of("b", "urgent"), Map.of("a", "new", "b", "urgent"));
-expect(Violation.Kind.FAILED_VALUE_KEPT);
+    void writeDuringARollout_mustOutliveIt_andMustNotKeepItsValue() {
+        writes.add(new RecordedWrite(
+                "new",
+                Mode.ROLLOUT,
+                "file",
+                Map.of("a", "new"),
+                100,
+                200,
+                WriteResponse.of(Outcome.ROLLED_BACK, "", "")));
+        list("new", NEW, false);
+        writeUrgently(Map.of("b", "urgent"), Map.of("a", "new", "b", "urgent"));
+        expect(Violation.Kind.FAILED_VALUE_KEPT);
 
-current = OLD;
-expect(Violation.Kind.SUCCESS_UNDONE);
+        current = OLD;
+        expect(Violation.Kind.SUCCESS_UNDONE);
 
-current = Map.of("a", "old", "b", "urgent");
-expect();
-}
+        current = Map.of("a", "old", "b", "urgent");
+        expect();
+    }
 
-@Test
-void valueOfACanaryRule_mustReachOnlyItsInstances() {
-did(ONE, Kind.APPLYING);
-canaries = Map.of("billing", Map.of("a", "new"));
-expect(Violation.Kind.CANARY_LEAKED);
+    @Test
+    void valueOfACanaryRule_mustReachOnlyItsInstances() {
+        did(ONE, Kind.APPLYING);
+        canaries = Map.of("billing", Map.of("a", "new"));
+        expect(Violation.Kind.CANARY_LEAKED);
 
-canaries = Map.of("orders", Map.of("a", "new"));
-expect();
+        canaries = Map.of("orders", Map.of("a", "new"));
+        expect();
 
-instances.add(new FinalInstance(ONE, OLD, ReportedStatus.CURRENT));
-expect(Violation.Kind.WRONG_STATUS);
-}
+        instances.add(new FinalInstance(ONE, OLD, ReportedStatus.CURRENT));
+        expect(Violation.Kind.WRONG_STATUS);
+    }
 
-@Test
+    @Test
     void historyThatContradictsTheResponse_isReported() {
         respond(Outcome.ROLLED_BACK, "");
         list("new", NEW, true);

@@ -11,10 +11,7 @@ import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.RolloutEnd;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TransactionBuilder;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.keyspace.ReadLevel;
@@ -108,7 +105,7 @@ final class DecisionWriter {
                 return;
             }
         }
-        if (refusal == RefusalReason.BUSY) abortLockIfUrgent(due, memory, owner);
+
         if (!first.applies()) {
             record(due, first, wanted);
             return;
@@ -120,30 +117,6 @@ final class DecisionWriter {
             if (why.isEmpty()) throw failure;
             DueTick blocked = due.withFacts(facts -> facts.withOverrides(facts.killed(), facts.pinned(), why));
             record(blocked, blocked.decide(memory), wanted);
-        }
-    }
-
-    /** Aborts the rollout that keeps a flag from being turned off. A later tick makes the change. */
-    private void abortLockIfUrgent(DueTick due, Memory memory, Function<Decision, String> owner) {
-        Optional<Setting> off = at.urgentValue();
-        if (off.isEmpty()) return;
-        Decision unlocked = due.withFacts(facts -> facts.withConcurrentChanges(
-                        "", facts.owner(), facts.changesInFlight(), facts.changesInFlightCluster()))
-                .decide(memory);
-        if (!unlocked.applies()
-                || !unlocked.guards().to().sameAs(off.get())
-                || !owner.apply(unlocked).isEmpty()) return;
-        PolicyId id = at.policy().id();
-        String reason = "policy " + id.name() + " turns " + at.key() + " off";
-        try {
-            services.rollouts()
-                    .command(
-                            id.environment(),
-                            at.view().lockedBy(due.file().file()),
-                            new RolloutControl(RolloutControl.Kind.ABORT, id.principal(), reason));
-        } catch (AttuneException e) {
-            // The rollout is already ending.
-            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
         }
     }
 

@@ -30,12 +30,13 @@ import java.util.Optional;
  * the safety checks.
  *
  * @param emergency whether the policy may bypass the approvals and freezes of its environment
+ * @param urgent whether its next change turns a flag off, which waits for no rollout
  */
-record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, boolean emergency) {
+record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, boolean emergency, boolean urgent) {
     private static final String BY_HAND = "set by hand";
 
     GuardInputs(TuningServices services, PolicyContext at, long nowMillis) {
-        this(services, at, nowMillis, false);
+        this(services, at, nowMillis, false, false);
     }
 
     /** Returns the inputs for a key with this value. Turning a flag on again is no emergency. */
@@ -44,7 +45,8 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 services,
                 at,
                 nowMillis,
-                at.emergencyValue(nowMillis).filter(off -> !off.sameAs(current)).isPresent());
+                at.emergencyValue(nowMillis).filter(off -> !off.sameAs(current)).isPresent(),
+                at.urgentValue().filter(off -> !off.sameAs(current)).isPresent());
     }
 
     /** Returns whether the current tick has no decision yet. */
@@ -101,7 +103,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 .withOverrides(snapshot.killed(policy.id(), nowMillis), pinned, frozen)
                 .binding(binding)
                 .withConcurrentChanges(
-                        view.describeLock(policy.target(), rollout),
+                        urgent ? "" : view.describeLock(policy.target(), rollout),
                         "",
                         inFlight,
                         full ? GuardFacts.ENVIRONMENT_FULL : 0)

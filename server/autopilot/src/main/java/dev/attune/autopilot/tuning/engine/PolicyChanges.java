@@ -9,6 +9,7 @@ import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TransactionBuilder;
 import dev.attune.autopilot.tuning.state.TuneKeys;
+import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
@@ -24,6 +25,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.notify.event.TuningAlert;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.rollouts.RolloutRequest;
 import dev.attune.tuning.control.Setting;
@@ -81,6 +83,7 @@ public final class PolicyChanges {
      */
     public DecisionEntry.Effect apply(KeyChange change, boolean urgent, PolicyState next, Recording record) {
         boolean atOnce = at.strategy() == Action.Strategy.IMMEDIATE && !HoldOut.applies(at.policy(), at.view(), urgent);
+        atOnce |= turnsFlagOff(change) && at.view().lockedBy(change.file().file()) != 0;
         // Only a direct write passes the gate, which admits no other value than the one for an emergency.
         if (!atOnce && (leadership == null || at.emergencyValue(now).isEmpty()))
             return rollOut(RolloutRequests.forAll(at, change.message()), change, null, next, record);
@@ -128,7 +131,17 @@ public final class PolicyChanges {
                 && at.emergencyValue(now)
                         .filter(Setting.of(change.to())::sameAs)
                         .isPresent()) metadata = metadata.withExemptions(Set.of(Exemption.EMERGENCY));
-        return services.pipeline().prepare(new Batch(List.of(change.item()), metadata, clearance));
+        if (!turnsFlagOff(change))
+            return services.pipeline().prepare(new Batch(List.of(change.item()), metadata, clearance));
+        // Without a base, the edit keeps no value of a rollout that it ends.
+        FileEdit off = new FileEdit.EditKeys(
+                change.file().file(), ReleaseMetadata.ANY_BASE, List.of(KeyEdit.set(change.key(), change.to())));
+        return services.pipeline().prepareUrgently(new Batch(List.of(off), metadata, clearance));
+    }
+
+    private boolean turnsFlagOff(KeyChange change) {
+        return leadership != null
+                && at.urgentValue().filter(Setting.of(change.to())::sameAs).isPresent();
     }
 
     private DecisionEntry.Effect release(PlannedWrites plan, KeyChange change, PolicyState next, Recording record) {

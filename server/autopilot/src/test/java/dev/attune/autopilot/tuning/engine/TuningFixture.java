@@ -104,8 +104,13 @@ final class TuningFixture implements AutoCloseable {
     };
     final KeyspaceClient reads = new KeyspaceClient(keyspace);
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
-    final FileServices files =
-            FileServices.create(keyspace, clock, Secrets.none(), new PolicyTexts(), this::listInstances);
+    final FileServices files = FileServices.create(
+            keyspace,
+            clock,
+            Secrets.none(),
+            new PolicyTexts(),
+            this::listInstances,
+            SteppedRollouts.createDelivery(keyspace, clock));
 
     final Fed signals = new Fed();
     final TuningServices services;

@@ -480,8 +480,8 @@ class TuningHostTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void turningAFlagOff_overridesARolloutAndAManualChange_fromLevelTwo(int level) {
+    @CsvSource({"1, queue.size, STAGE", "2, queue.size, ROLLED_BACK", "2, other, STAGE"})
+    void turningAFlagOff_overridesItsRolloutAndAManualChange_fromLevelTwo(int level, String key, Phase phase) {
         bed.keyspace.setCompatibilityLevel(level);
         String expected = level == 2 ? "false" : "true";
         bed.put(TuningFixture.FILE, "other: 1\nqueue:\n  size: true\n");
@@ -489,7 +489,7 @@ class TuningHostTest {
         List<String> fleet = List.of("i0", "i1");
         bed.settle(fleet);
         bed.fleet(fleet, () -> bed.settle(fleet));
-        long rollout = startRollout(TuningFixture.FILE, "other", "2");
+        long rollout = startRollout(TuningFixture.FILE, key, "false");
         bed.steps(host, 8);
         assertThat(bed.rollouts.record("prod", rollout).phase())
                 .as("without errors it goes on")
@@ -499,8 +499,8 @@ class TuningHostTest {
         bed.steps(host, 6);
 
         assertThat(bed.value()).isEqualTo(expected);
+        assertThat(bed.rollouts.record("prod", rollout).phase()).isEqualTo(phase);
         if (level == 1) return;
-        assertThat(bed.rollouts.record("prod", rollout).reason()).contains("policy queue turns queue.size off");
         bed.files
                 .publisher()
                 .set(

@@ -1,14 +1,14 @@
 package dev.attune.e2e.campaign.writes;
 
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.attune.simulator.outcome.ValueEffect;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.simulator.outcome.OutcomeChecker;
+import dev.attune.simulator.outcome.ValueEffect;
 import dev.attune.simulator.outcome.WriteHistory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -28,7 +28,7 @@ final class EnvironmentLoad {
     private final List<SupervisedInstance> instances = new ArrayList<>();
     private final List<Future<?>> supervisors = new ArrayList<>();
     private final List<Future<?>> writers = new ArrayList<>();
-private Map<String, Map<String, String>> canaries = Map.of();
+    private Map<String, Map<String, String>> canaries = Map.of();
 
     EnvironmentLoad(WorkloadContext context, ExecutorService threads, String environment, long seed) {
         this.context = context;
@@ -49,7 +49,7 @@ private Map<String, Map<String, String>> canaries = Map.of();
                 context.call("PUT", file.toPath(log.environment()) + "/settings", "{\"public\": true}");
         }
         if (random.nextBoolean()) addCanaryRule();
-boolean faulty = random.nextBoolean();
+        boolean faulty = random.nextBoolean();
         for (String application : WorkloadFile.SHARED.readers()) {
             for (int number = 1 + random.nextInt(3); number > 0; number--) {
                 SdkVersion earlier = random.nextInt(3) == 0 ? sdks.earlier() : null;
@@ -76,19 +76,23 @@ boolean faulty = random.nextBoolean();
     }
 
     /** Gives one application another key in the shared file, if the server lets a rule follow its file. */
-private void addCanaryRule() throws IOException, InterruptedException, TimeoutException {
-if (context.call("GET", "/api/v1/cluster/level", "").path("level").asInt() < 4) return;
-WorkloadFile file = WorkloadFile.SHARED;
-String path = file.toPath(log.environment());
-String current = context.call("GET", path, "").path("keys").path(file.keys().get(0)).asText();
-String value = ValueEffect.GOOD.toValue(log.nextNumber());
-ObjectNode rule = JsonNodeFactory.instance.objectNode().put("text", file.toContent(current) + "canary=" + value + "\n");
-rule.putArray("applications").add("billing");
-context.call("PUT", path + "/gray/standing", rule.toString());
-canaries = Map.of("billing", Map.of("canary", value));
-}
+    private void addCanaryRule() throws IOException, InterruptedException, TimeoutException {
+        if (context.call("GET", "/api/v1/cluster/level", "").path("level").asInt() < 4) return;
+        WorkloadFile file = WorkloadFile.SHARED;
+        String path = file.toPath(log.environment());
+        String current = context.call("GET", path, "")
+                .path("keys")
+                .path(file.keys().get(0))
+                .asText();
+        String value = ValueEffect.GOOD.toValue(log.nextNumber());
+        ObjectNode rule =
+                JsonNodeFactory.instance.objectNode().put("text", file.toContent(current) + "canary=" + value + "\n");
+        rule.putArray("applications").add("billing");
+        context.call("PUT", path + "/gray/standing", rule.toString());
+        canaries = Map.of("billing", Map.of("canary", value));
+    }
 
-void startWriters() {
+    void startWriters() {
         for (int i = 0; i < WRITERS; i++) {
             RandomWriter writer = createWriter();
             writers.add(threads.submit(() -> {
@@ -110,7 +114,8 @@ void startWriters() {
         FinalStateReader reader = new FinalStateReader(context, log.environment());
         List<WriteHistory.FinalFile> files = new ArrayList<>();
         for (WorkloadFile file : WorkloadFile.values())
-            files.add(reader.readFile(file, !createWriter().writeLast(file), file == WorkloadFile.SHARED ? canaries : Map.of()));
+            files.add(reader.readFile(
+                    file, !createWriter().writeLast(file), file == WorkloadFile.SHARED ? canaries : Map.of()));
         long deadline = context.nowMillis() + CONVERGENCE_MILLIS;
         while (true) {
             var states = reader.readInstances(instances);

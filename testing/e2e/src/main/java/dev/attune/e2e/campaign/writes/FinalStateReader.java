@@ -23,7 +23,8 @@ final class FinalStateReader {
         this.environment = environment;
     }
 
-    FinalFile readFile(WorkloadFile file, boolean locked, Map<String, Map<String, String>> canaries) throws IOException, InterruptedException, TimeoutException {
+    FinalFile readFile(WorkloadFile file, boolean locked, Map<String, Map<String, String>> canaries)
+            throws IOException, InterruptedException, TimeoutException {
         String path = file.toPath(environment);
         List<ListedRelease> releases = new ArrayList<>();
         String before = "";
@@ -43,7 +44,12 @@ final class FinalStateReader {
         } while (!before.isEmpty());
         Collections.reverse(releases);
         return new FinalFile(
-                file.address(), file.readers(), releases, file.readValues(context.call("GET", path, "")), locked, canaries);
+                file.address(),
+                file.readers(),
+                releases,
+                file.readValues(context.call("GET", path, "")),
+                locked,
+                canaries);
     }
 
     List<FinalInstance> readInstances(List<SupervisedInstance> instances)

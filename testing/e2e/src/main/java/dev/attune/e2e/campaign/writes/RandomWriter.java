@@ -67,7 +67,7 @@ final class RandomWriter {
         String key = file.keys().get(random.nextInt(file.keys().size()));
         String value = createValue(ValueEffect.draw(random.nextInt(1_000)));
         int percent = random.nextInt(100);
-         if (percent < 71) set(file, key, value);
+        if (percent < 71) set(file, key, value);
         else if (percent < 75) put(file, value);
         else if (percent < 85) force(file, value, key, value);
         else if (percent < 87) forceLastEdit(file);
@@ -166,7 +166,8 @@ final class RandomWriter {
                 .put("file", file.fileName())
                 .putObject("set")
                 .put(key, value);
-        if (random.nextInt(4) > 0) body.put("strategy", "progressive")
+        if (random.nextInt(4) > 0)
+            body.put("strategy", "progressive")
                     .putArray("stages")
                     .addObject()
                     .put("count", 1)

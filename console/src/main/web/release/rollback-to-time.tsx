@@ -15,6 +15,7 @@ import { Checkbox, Field } from "../ui/fields";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
+import { Table } from "../ui/table";
 import { fully } from "../ui/time";
 import { t } from "../i18n/words";
 import { EmergencyField } from "./emergency";
@@ -27,9 +28,17 @@ type Extra = (typeof EXTRAS)[number];
 
 const NAMED_MAX = 10;
 
+interface Props {
+  env: string;
+  app?: string;
+  time: string;
+  /** Whether shared files are included from the start. */
+  shared?: boolean;
+}
+
 /** Shows what undoing all releases from a time on would change, and does it in one write. */
-export function RollbackToTimeDialog({ env, app, time }: { env: string; app?: string; time: string }) {
-  const [extras, setExtras] = useState<Partial<Record<Extra, boolean>>>({});
+export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
+  const [extras, setExtras] = useState<Partial<Record<Extra, boolean>>>(shared ? { shared } : {});
   const [emergency, setEmergency] = useState(false);
   const path = api`envs/${env}/rollback`;
   const scope = { to: time, app, shared: extras.shared, secrets: extras.secrets, deleteNew: extras.new };
@@ -124,24 +133,28 @@ function describe({ location, reason, names }: RollbackPlanKept): string {
 }
 
 function FileCard({ location, from, to, keys, lines, omitted, importers }: RollbackPlanFile) {
+  const details = [
+    to > 0 && (from > 0 ? `r${from} → r${to}` : t.restoreRelease(to)),
+    importers.length > 0 && t.importedByNamed(importers.join(", ")),
+  ];
   return (
-    <Card
-      title={fileLabel(location)}
-      extra={to > 0 && <small>{from > 0 ? `r${from} → r${to}` : t.restoreRelease(to)}</small>}
-    >
-      {importers.length > 0 && <small>{t.importedByNamed(importers.join(", "))}</small>}
+    <Card title={fileLabel(location)} extra={<small>{details.filter(Boolean).join(" · ")}</small>}>
       {to === 0 && <DeletionNotice />}
       <Values keys={keys} />
       {lines.length > 0 && (
-        <div>
-          {lines.map(({ kind, text }) => (
-            <div>
-              <ValueChange {...{ [kind === "added" ? "after" : "before"]: text.trimEnd() }} />
-            </div>
-          ))}
-        </div>
+        <Table
+          dense
+          rows={lines}
+          columns={[
+            {
+              cell: ({ kind, text }) => (
+                <ValueChange {...{ [kind === "added" ? "after" : "before"]: text.trimEnd() }} />
+              ),
+            },
+          ]}
+        />
       )}
-      {omitted > 0 && <small>{t.furtherEntries(omitted)}</small>}
+      {omitted > 0 && <Notice tone="active">{t.furtherEntries(omitted)}</Notice>}
     </Card>
   );
 }

@@ -145,7 +145,15 @@ function listFaults({ crashes = [], unsetSecrets = [] }: Estate): Item[] {
       time,
       action: t.rollBack,
       to: at.application(location.environment, application),
-      run: () => openDialog(<RollbackToTimeDialog env={location.environment} app={application} time={time} />),
+      run: () =>
+        openDialog(
+          <RollbackToTimeDialog
+            env={location.environment}
+            app={application}
+            time={time}
+            shared={location.application !== application}
+          />,
+        ),
     })),
     ...unsetSecrets.map(({ location, keys }): Item => ({
       status: { tone: "warning", label: t.secretNotSet },

@@ -99,6 +99,51 @@ final class IncidentTest extends SharedNodeFixture {
     }
 
     @Test
+    void fileThatWasCreatedAgain_returnsToItsStateBeforeOrAfterTheDeletion() {
+        put("j/shop/a.properties", "size=1\n");
+        String existed = markTime();
+        ok("file delete j/shop/a.properties");
+        String absent = markTime();
+        put("j/shop/a.properties", "size=2\n");
+
+        for (int i = 0; i < 2; i++) {
+            ok("rollback j --delete-new" + absent);
+            exits(3, "get j/shop/a.properties");
+            ok("rollback j" + existed);
+            assertThat(ok("get j/shop/a.properties")).isEqualTo("size=1\n");
+        }
+    }
+
+    @Test
+    void rotatedSecrets_stayInListsProfilesAndFilesWithoutKeys() {
+        String yaml = "size: %d\nusers:\n- pw: '{secret}%s'\n---\nspring.config.activate.on-profile: blue\npw: '%s'\n";
+        put("k/shop/a.yaml", yaml.formatted(1, "old1", "old2"));
+        put("k/shop/.env", "SIZE=1\nTOKEN={secret}old3\n");
+        put("k/shop/tls.key", "old4");
+        String to = markTime();
+        put("k/shop/a.yaml", yaml.formatted(2, "new1", "{secret}new2"));
+        put("k/shop/.env", "SIZE=2\nTOKEN={secret}new3\n");
+        put("k/shop/tls.key", "{secret}new4");
+
+        assertThat(ok("rollback k" + to)).contains("tls.key: the whole file", "rolled back 2 files");
+        assertThat(ok("get k/shop/a.yaml --reveal")).contains("size: 1", "new1", "new2");
+        assertThat(ok("get k/shop/.env --reveal")).contains("SIZE=1", "new3");
+    }
+
+    @Test
+    void planThatHasChangedSinceItsReview_isRefused() throws Exception {
+        put("l/shop/a.properties", "size=1\n");
+        String path = "/api/v1/envs/l/rollback" + markTime().replace(" --to ", "?to=");
+        ok("set l/shop/a.properties size 2");
+        RestClient rest =
+                RestClient.of(node.cli().endpoints()).withToken(node.cli().token());
+        String digest = rest.json("GET", path, "").get("digest").asText();
+        ok("set l/shop/a.properties fix on");
+
+        assertThat(rest.send("POST", path + "&digest=" + digest, "").body()).contains("Review it again");
+    }
+
+    @Test
     void prunedRelease_changesNothing() {
         for (String file : List.of("a", "b")) put("c/shop/" + file + ".properties", "size=1\n");
         String to = markTime();

@@ -290,6 +290,7 @@ export interface components {
             rollout?: number;
             /** Format: int32 */
             instances: number;
+            missed?: components["schemas"]["CheckResponseMissed"][];
             valid: boolean;
             /** Format: int64 */
             current: number;
@@ -300,6 +301,14 @@ export interface components {
         CheckResponseFreeze: {
             until: string;
             reason: string;
+        };
+        CheckResponseMissed: {
+            detail: string;
+            cluster: string;
+            /** Format: int64 */
+            release: number;
+            /** @description The content of the overlay with the changed keys. */
+            base64?: string;
         };
         CheckResponsePolicy: {
             name: string;
@@ -2722,6 +2731,7 @@ export type ChannelRequest = components['schemas']['ChannelRequest'];
 export type ChannelResponse = components['schemas']['ChannelResponse'];
 export type CheckResponse = components['schemas']['CheckResponse'];
 export type CheckResponseFreeze = components['schemas']['CheckResponseFreeze'];
+export type CheckResponseMissed = components['schemas']['CheckResponseMissed'];
 export type CheckResponsePolicy = components['schemas']['CheckResponsePolicy'];
 export type CheckResponseStage = components['schemas']['CheckResponseStage'];
 export type CheckResponseViolation = components['schemas']['CheckResponseViolation'];

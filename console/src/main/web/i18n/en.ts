@@ -255,6 +255,7 @@ export const en = {
   notChecked: "Not checked yet.",
   fixErrors: "Fix the errors first.",
   reviewIn: (env: string) => `Review changes in ${env}`,
+  includeOverlays: (names: string) => `Change these keys in the overlays too: ${names}`,
   includeDrafts: "Include other drafts",
   scheduleRelease: "Schedule release",
   valid: "Valid",

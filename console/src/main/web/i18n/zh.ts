@@ -251,6 +251,7 @@ export const zh: Words = {
   notChecked: "尚未检查。",
   fixErrors: "请先修正错误。",
   reviewIn: (env) => `检查 ${env} 的变更`,
+  includeOverlays: (names) => `同时修改以下集群配置中的这些键：${names}`,
   includeDrafts: "同时发布其他草稿",
   scheduleRelease: "设置定时发布",
   valid: "有效",

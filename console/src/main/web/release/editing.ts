@@ -60,12 +60,12 @@ export function useEditing(file: Coordinate, current: Version): Editing {
 const TYPING_PAUSE_MILLIS = 250;
 
 /** Asks the server what releasing a draft would do. */
-export async function checkDraft({ file, content, base }: Draft, signal: AbortSignal): Promise<Check> {
+export async function checkDraft({ file, content, base }: Draft, signal: AbortSignal, missed?: true): Promise<Check> {
   const body = encodeContent(content);
   if (body.length > FILE_BYTES_MAX) throw invalidInput(t.tooLarge(file.file));
   return call("POST", `${filePath(file)}/check`, {
     body,
-    query: { cluster: file.cluster, base: base.release || undefined },
+    query: { cluster: file.cluster, base: base.release || undefined, missed },
     signal,
   });
 }

@@ -21,6 +21,7 @@ import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../components/drafts";
 import { checkDraft } from "./editing";
+import { MissedVersions } from "./missed-versions";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
 import { submitDrafts } from "./submit";
@@ -60,7 +61,9 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
     selected,
     (signal) =>
       Promise.all(
-        selected.map(async (draft) => (withSetup && draft.base.release === 0 ? undefined : checkDraft(draft, signal))),
+        selected.map(async (draft) =>
+          withSetup && draft.base.release === 0 ? undefined : checkDraft(draft, signal, true),
+        ),
       ),
     ONCE,
   );
@@ -123,6 +126,21 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
         <DraftReview key={at.file(draft.file)} draft={draft} check={checks.value?.[i]} refused={refused} />
       ))}
       {more}
+      {shown.map((draft, i) => {
+        const missed = checks.value?.[i]?.missed;
+        return (
+          missed && (
+            <MissedVersions
+              key={at.file(draft.file)}
+              draft={draft}
+              missed={missed}
+              own={[...drafts, ...others]}
+              selected={selected}
+              onSelect={setSelected}
+            />
+          )
+        );
+      })}
       {others.length > 0 && (
         <fieldset>
           <legend>{t.includeDrafts}</legend>

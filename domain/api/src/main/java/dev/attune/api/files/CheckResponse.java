@@ -17,7 +17,16 @@ public record CheckResponse(
         @Nullable Freeze freeze,
         @Nullable Policy policy,
         @JsonPropertyDescription("The rollout that is changing the file.") @Nullable Long rollout,
-        int instances) {
+        int instances,
+        @Nullable List<Missed> missed) {
+    /** An overlay or a canary rule that would keep other values of the changed keys. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Missed(
+            String detail,
+            String cluster,
+            long release,
+            @JsonPropertyDescription("The content of the overlay with the changed keys.") @Nullable String base64) {}
+
     /** Whether the content would be accepted, the release that it would follow, and the approvals that it needs. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Summary(boolean valid, long current, int approvals, @Nullable Violation problem) {}

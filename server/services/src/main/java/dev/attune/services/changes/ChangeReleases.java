@@ -208,7 +208,7 @@ final class ChangeReleases {
                 held.unchanged(),
                 writes,
                 reason -> held.next(held.flow().missed(held.change(), "refused: " + reason)));
-        return Optional.of(toResult(next, status));
+        return Optional.of(toResult(next, pipeline.effects().addTo(status, prepared)));
     }
 
     /** Returns a released change as it is after its delivery. */

@@ -20,6 +20,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.WritePipeline;
@@ -113,10 +114,8 @@ public final class ChangeRollback {
             writes.addAll(ChangeReleases.auditFiles(audit, who, environment, undo));
         }
         if (prepared.committer() != null || byRollout) writes.addAll(storeTexts(view, environment, undoId, batch));
-        return new Result(
-                ChangeReleases.toResult(
-                        undo, prepared.commit(view, undone == null ? List.of() : undone.unchanged(), writes)),
-                warning);
+        DeliveryStatus status = prepared.commit(view, undone == null ? List.of() : undone.unchanged(), writes);
+        return new Result(ChangeReleases.toResult(undo, pipeline.effects().addTo(status, prepared)), warning);
     }
 
     private static void requireUnmodified(StoreView view, FileEdit item) {

@@ -281,7 +281,7 @@ public final class ChangeRoutes implements Routes {
         StartRolloutRequest body = request.json(StartRolloutRequest.class);
         Optional<String> warning = changes.checkRollout(request.principal(), environment(request), id(request), body);
         RolloutRecord record = changes.rollOut(request.principal(), environment(request), id(request), body);
-        return Reply.json(201, RolloutJson.record(record)).warning(warning);
+        return Reply.json(201, RolloutJson.record(record)).warning(warning).warning(changes.describeEffects(record));
     }
 
     private Reply approve(Request request) {

@@ -560,4 +560,9 @@ public final class ChangeService {
     public void releaseDue() {
         scheduler.releaseDue();
     }
+
+    /** Returns the warnings about a rollout that the caller has just started. */
+    Optional<String> describeEffects(RolloutRecord record) {
+        return pipeline.effects().describe(record.plan().files());
+    }
 }

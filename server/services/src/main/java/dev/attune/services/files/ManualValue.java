@@ -4,6 +4,7 @@ import dev.attune.config.record.Records;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -21,6 +22,11 @@ public record ManualValue(String value, long timeMillis) {
         return Operation.Put.of(storeKey(file, key), Records.write(this));
     }
 
+    /** Returns the write that keeps a value from pinning its key, in any file of an application. */
+    public static Operation forget(String environment, String application, String key) {
+        return new Operation.Delete(KeyRange.prefix(prefix(environment, application, key)), false);
+    }
+
     /** Returns whether a value that no policy has set suspends the policies of its key. Blocks. */
     public static boolean suspendsTuning(
             KeyspaceClient reads, Coordinate file, String key, String value, long nowMillis) {
@@ -32,6 +38,11 @@ public record ManualValue(String value, long timeMillis) {
     }
 
     private static Bytes storeKey(Coordinate file, String key) {
-        return SystemKeys.of("tuned/manual/" + file + "#" + key);
+        return prefix(file.environment(), file.application(), key)
+                .concat(Bytes.utf8(file.cluster() + "/" + file.file()));
+    }
+
+    private static Bytes prefix(String environment, String application, String key) {
+        return SystemKeys.of("tuned/manual/" + environment + "/" + application + "/" + key + "#");
     }
 }

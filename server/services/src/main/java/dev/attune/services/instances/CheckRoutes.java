@@ -14,14 +14,17 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.pipeline.CheckResult;
+import dev.attune.services.pipeline.MissedVersion;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.publish.PublishService;
 import java.time.Clock;
+import java.util.Base64;
 import java.util.List;
 
 /** The HTTP route for a dry run of a release: what it would change, and which instances it would reach. */
@@ -43,6 +46,7 @@ public final class CheckRoutes implements Routes {
                 .needs(Verb.EDIT)
                 .query("cluster", "cluster of the file; default when absent")
                 .query("base", "number of the release that the text was made from; the current one when absent")
+                .query("missed", "true to list the overlays and canary rules that would keep other values")
                 .accepts("application/octet-stream")
                 .returns(200, CheckResponse.class)
                 .summary("Says what releasing the body would do and changes nothing: whether it is valid, the keys that"
@@ -53,10 +57,14 @@ public final class CheckRoutes implements Routes {
         Coordinate file = FileRequests.coordinate(request);
         CheckResult checked = publisher.check(request.principal(), file, request.body(), request.queryLong("base", 0));
         FleetView<Integer> reached = fleet.countTouched(request.principal(), file);
-        return Reply.json(200, toResponse(checked, reached.value() + reached.unknown()));
+        List<MissedVersion> missed =
+                request.queryFlag("missed") && checked.problem().isEmpty()
+                        ? publisher.previewMissed(request.principal(), file, request.body())
+                        : List.of();
+        return Reply.json(200, toResponse(checked, reached.value() + reached.unknown(), missed));
     }
 
-    private CheckResponse toResponse(CheckResult checked, int instances) {
+    private CheckResponse toResponse(CheckResult checked, int instances, List<MissedVersion> missed) {
         return new CheckResponse(
                 new CheckResponse.Summary(
                         checked.problem().isEmpty(),
@@ -72,7 +80,19 @@ public final class CheckRoutes implements Routes {
                         .orElse(null),
                 checked.policy().map(CheckRoutes::toPolicy).orElse(null),
                 positiveOrNull(checked.rollout()),
-                instances);
+                instances,
+                missed.isEmpty()
+                        ? null
+                        : missed.stream().map(CheckRoutes::toMissed).toList());
+    }
+
+    private static CheckResponse.Missed toMissed(MissedVersion version) {
+        Bytes edited = version.edited();
+        return new CheckResponse.Missed(
+                version.describe(),
+                version.file().cluster(),
+                version.release(),
+                edited == null ? null : Base64.getEncoder().encodeToString(edited.toArray()));
     }
 
     private static CheckResponse.Violation toViolation(AttuneException problem) {

@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.CompatibilityLevel;
@@ -24,6 +25,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.secrets.Secrets;
@@ -33,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,7 @@ public final class WritePipeline {
     private final Audit audit;
     private final ContentParser parser;
     private final DeclaredValues declared;
+    private final WriteEffects effects;
     private final RolloutIndexCache rolloutIndex;
     private final EditValidator validator;
     private final VersionMerger.Parts merging;
@@ -77,6 +81,7 @@ public final class WritePipeline {
             Secrets secrets,
             PolicyFiles policies,
             ContentChecker checker,
+            InstanceReader instances,
             InstanceDelivery delivery) {
         this.delivery = delivery;
         this.store = store;
@@ -84,10 +89,16 @@ public final class WritePipeline {
         this.audit = audit;
         this.parser = new ContentParser(secrets, store::compatibilityLevel);
         this.declared = new DeclaredValues(store, policies);
+        this.effects = new WriteEffects(store, declared, instances);
         this.rolloutIndex = new RolloutIndexCache(store);
         this.validator = new EditValidator(store, checker, rolloutIndex);
         this.merging = new VersionMerger.Parts(store, checker, validator, new RunningRollouts(store, rolloutIndex));
         this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit, store::compatibilityLevel);
+    }
+
+    /** Returns the source of the warnings for a caller that commits a write itself. */
+    public WriteEffects effects() {
+        return effects;
     }
 
     /** Returns the index of past rollouts, for the other services on the same keyspace. */
@@ -103,19 +114,43 @@ public final class WritePipeline {
      */
     public PublishResult write(
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions.runOptimistically(view -> {
-            SingleWrite write = planOne(view, edit, metadata, attached, strategy);
-            return write.prepared.committer() == null
-                    ? write.toCommit().runIn(view)
-                    : write.result.apply(write.prepared.commit(view, List.of(), write.records));
+        return transactions.runOptimistically(
+                view -> commit(view, planOne(view, List.of(edit), metadata, attached, strategy)));
+    }
+
+    /**
+     * Edits keys in a default file and in all its overlays, in one write. The result is that of the default file.
+     *
+     * @param authorize fails if the caller may not write a file
+     */
+    public PublishResult writeWithOverlays(
+            FileEdit.EditKeys edit,
+            ReleaseMetadata metadata,
+            @Nullable WriteStrategy strategy,
+            Consumer<Coordinate> authorize) {
+        return transactions.run(view -> {
+            List<FileEdit> edits = new Overlays()
+                    .expand(
+                            FileSnapshot.read(view, settingsCache, edit.file()),
+                            edit,
+                            metadata.has(Exemption.PLAINTEXT));
+            edits.forEach(each -> authorize.accept(each.file()));
+            return commit(view, planOne(view, edits, metadata, List.of(), strategy));
         });
+    }
+
+    private PublishResult commit(StoreView view, SingleWrite write) {
+        PublishResult result = write.prepared.committer() == null
+                ? write.toCommit().runIn(view)
+                : write.result.apply(write.prepared.commit(view, List.of(), write.records));
+        return result.withDelivery(effects.addTo(result.delivery(), write.prepared));
     }
 
     /** Plans the first attempt of {@link #write}, unless instances must vote; see {@link Transactions#tryWithoutWaiting}. */
     public Transactions.PendingCommit<PublishResult> tryWrite(
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions.tryWithoutWaiting(
-                view -> planOne(view, edit, metadata, attached, strategy).toCommit());
+        return transactions.tryWithoutWaiting(view ->
+                planOne(view, List.of(edit), metadata, attached, strategy).toCommit());
     }
 
     /** The write of one edit, and the records that share its transaction. */
@@ -133,30 +168,39 @@ public final class WritePipeline {
 
     private SingleWrite planOne(
             StoreView view,
-            FileEdit edit,
+            List<FileEdit> edits,
             ReleaseMetadata metadata,
             List<Operation> attached,
             @Nullable WriteStrategy strategy) {
-        Batch batch = Batch.ofOne(edit, metadata, strategy == null ? Clearance.NONE : Clearance.ROLLOUT);
+        Batch batch =
+                new Batch(edits, metadata, strategy == null ? Clearance.NONE : Clearance.ROLLOUT, edits.size() == 1);
         PreparedWrite prepared = prepareDelivery(view, batch, strategy, "");
-        FilePlan move = prepared.writes().moves().get(0).plan();
+        List<PlannedWrites.Move> moves = prepared.writes().moves();
         List<Operation> records = new ArrayList<>();
-        if (move instanceof FilePlan.Unchanged) {
+        for (int i = 0; i < edits.size(); i++) {
+            FileEdit edit = edits.get(i);
+            if (!(moves.get(i).plan() instanceof FilePlan.Unchanged))
+                records.add(audit.record(
+                        metadata.author(),
+                        edit.auditAction(),
+                        edit.auditTarget(),
+                        edit.auditDetail(metadata.message())));
+        }
+        if (records.isEmpty()) {
             view.requireCurrent();
         } else {
-            records.add(audit.record(
-                    metadata.author(), edit.auditAction(), edit.auditTarget(), edit.auditDetail(metadata.message())));
             if (strategy != null)
                 prepared.plan()
                         .describePolicy()
                         .ifPresent(policy -> records.add(audit.record(
                                 metadata.author(),
                                 "policy.override",
-                                edit.auditTarget(),
+                                edits.get(0).auditTarget(),
                                 "strategy " + strategy.word() + " overrides " + policy)));
             records.addAll(attached);
         }
-        return new SingleWrite(prepared, records, describe(prepared.plan(), move));
+        return new SingleWrite(
+                prepared, records, describe(prepared.plan(), moves.get(0).plan()));
     }
 
     /** Reads what the result needs before the commit, after which the attempt must not be repeated. */
@@ -178,7 +222,12 @@ public final class WritePipeline {
             return status -> new PublishResult(null, false, status.revision(), Set.of(), tuned, status);
         Release current = file.snapshot().readRelease(same.release()).release();
         return status -> new PublishResult(
-                current, false, status.revision(), Set.of(), tuned, DeliveryStatus.NONE.at(status.revision()));
+                current,
+                false,
+                status.revision(),
+                Set.of(),
+                tuned,
+                plan.files().size() > 1 ? status : DeliveryStatus.NONE.at(status.revision()));
     }
 
     /** Plans a batch and passes it through the gate, for a caller that delivers it with {@link StoreView#commit}. */

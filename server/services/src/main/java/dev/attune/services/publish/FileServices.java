@@ -45,6 +45,7 @@ public record FileServices(
                 secrets,
                 policies,
                 new ContentChecker(store, secrets, texts, policies, instances),
+                instances,
                 rollouts);
         FileService reader = new FileService(store, secrets, declared, audit, pipeline.rolloutIndex());
         return new FileServices(

@@ -30,6 +30,8 @@ public final class PublishRoutes implements Routes {
     private static final String FILE = FileRequests.FILE;
     private static final int LINE_LENGTH = 120;
     private static final String PROFILE = "edits the document of this Spring profile";
+    private static final String ALL_OVERLAYS =
+            "true to edit the key in every overlay of the file too, in the same write";
 
     private final PublishService publisher;
     private final FileService files;
@@ -50,6 +52,7 @@ public final class PublishRoutes implements Routes {
         table.add(delivering(publishing(Route.put(FILE + "/keys/{key*}", Permission.PUBLISH, "setKey", this::setKey)))
                 .query("type", "string, number, boolean, null, date or list; that of the old value when absent")
                 .query("profile", PROFILE)
+                .query("allOverlays", ALL_OVERLAYS)
                 .body(FileService.TEXT_BYTES_MAX)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts("text/plain")
@@ -57,6 +60,7 @@ public final class PublishRoutes implements Routes {
         table.add(delivering(publishing(
                         Route.delete(FILE + "/keys/{key*}", Permission.PUBLISH, "removeKey", this::removeKey)))
                 .query("profile", PROFILE)
+                .query("allOverlays", ALL_OVERLAYS)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .summary("Remove one key and release the text."));
         table.add(delivering(
@@ -108,9 +112,7 @@ public final class PublishRoutes implements Routes {
 
     private Reply setKey(Request request) {
         String value = Documents.decode(request.body());
-        WriteOptions options = readOptions(request);
-        PublishResult done = publisher.editKey(
-                request.principal(), FileRequests.coordinate(request), readKeyEdit(request, value), options);
+        PublishResult done = editKey(request, value);
         // Most values are one line. A long one may be a certificate whose lines were joined.
         return published(
                         done,
@@ -121,6 +123,15 @@ public final class PublishRoutes implements Routes {
 
     private Optional<String> findStaleReferences(Request request, PublishResult done) {
         return publisher.findStaleReferences(request.principal(), FileRequests.coordinate(request), done);
+    }
+
+    private PublishResult editKey(Request request, @Nullable String value) {
+        WriteOptions options = readOptions(request);
+        Coordinate file = FileRequests.coordinate(request);
+        KeyEdit key = readKeyEdit(request, value);
+        return request.queryFlag("allOverlays")
+                ? publisher.editKeyInAllOverlays(request.principal(), file, key, options)
+                : publisher.editKey(request.principal(), file, key, options);
     }
 
     private static KeyEdit readKeyEdit(Request request, @Nullable String value) {
@@ -134,9 +145,7 @@ public final class PublishRoutes implements Routes {
     }
 
     private Reply removeKey(Request request) {
-        WriteOptions options = readOptions(request);
-        PublishResult done = publisher.editKey(
-                request.principal(), FileRequests.coordinate(request), readKeyEdit(request, null), options);
+        PublishResult done = editKey(request, null);
         return published(done);
     }
 

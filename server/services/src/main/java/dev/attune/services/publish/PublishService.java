@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -17,6 +18,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.CheckResult;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.MissedVersion;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.secrets.Secrets;
@@ -90,6 +92,27 @@ public final class PublishService {
     public PublishResult editKey(Principal caller, Coordinate file, KeyEdit key, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         return write(caller, new FileEdit.EditKeys(file, options.baseRelease(), List.of(key)), options);
+    }
+
+    /** Sets or removes one key in a default file and in all its overlays. */
+    PublishResult editKeyInAllOverlays(Principal caller, Coordinate file, KeyEdit key, WriteOptions options) {
+        caller.require(file, Verb.EDIT, Verb.RELEASE);
+        ReleaseMetadata metadata = options.toMetadata(caller, file, clock);
+        return pipeline.writeWithOverlays(
+                new FileEdit.EditKeys(file, options.baseRelease(), List.of(key)),
+                metadata,
+                options.strategy(),
+                each -> {
+                    caller.require(each, Verb.EDIT, Verb.RELEASE);
+                    if (metadata.has(Exemption.EMERGENCY)) caller.require(each, Verb.EMERGENCY);
+                });
+    }
+
+    /** Returns the overlays and canary rules that a release of this content would miss. */
+    public List<MissedVersion> previewMissed(Principal caller, Coordinate file, Bytes content) {
+        caller.require(file, Verb.READ);
+        return pipeline.effects()
+                .previewMissed(file, content, each -> caller.rights().allows(Verb.READ, each));
     }
 
     /** Makes a new release with the content of an earlier one. Fails with {@code NOT_FOUND} if there is no such release. */

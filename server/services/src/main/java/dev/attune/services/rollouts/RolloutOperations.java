@@ -144,6 +144,11 @@ public final class RolloutOperations {
                 edits, new ReleaseMetadata(who, "", clock.millis(), ReleaseMetadata.ANY_BASE));
     }
 
+    /** Returns the warnings about a rollout that has started; see {@link WriteEffects}. */
+    Optional<String> describeEffects(RolloutRecord record) {
+        return pipeline.effects().describe(record.plan().files());
+    }
+
     /** Returns the strategy of the writes that name none. */
     WriteStrategy findDefaultStrategy(String environment) {
         return reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE)

@@ -116,7 +116,7 @@ public final class RolloutRoutes implements Routes {
         RolloutRequest how = reader.toRequest(message);
         List<FileEdit> edits = reader.toEdits(environment);
         Optional<String> warning = rollouts.describeRollbacks(request.principal(), edits);
-        return new RolloutService.Started(rollouts.start(request.principal(), environment, how, edits), warning);
+        return rollouts.describe(rollouts.start(request.principal(), environment, how, edits), warning);
     }
 
     private Reply rollBack(Request request) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,7 @@ public final class RolloutService {
                 .map(RolloutService::reverse)
                 .toList());
         Optional<String> warning = describeRollbacks(caller, edits);
-        return new Started(
+        return describe(
                 begin(
                         caller,
                         environment,
@@ -76,7 +77,14 @@ public final class RolloutService {
                 warning);
     }
 
-    /** A new rollout, and a warning about its rollbacks. */
+    Started describe(RolloutRecord record, Optional<String> ofRollbacks) {
+        return new Started(
+                record,
+                Stream.concat(ofRollbacks.stream(), rollouts.describeEffects(record).stream())
+                        .reduce((one, other) -> one + " " + other));
+    }
+
+    /** A new rollout, and the warnings for its author. */
     record Started(RolloutRecord record, Optional<String> warning) {}
 
     Optional<String> describeRollbacks(Principal caller, List<FileEdit> edits) {

@@ -342,6 +342,8 @@ final class ServicesTest {
                 .history(by, FILE, 0, 10, NOW, whole -> whole));
         matrix.row("FileService.tunedKeys/2", Set.of(Verb.READ), by -> files.reader()
                 .tunedKeys(by, FILE));
+        matrix.row("PublishService.previewMissed/3", Set.of(Verb.READ), by -> files.publisher()
+                .previewMissed(by, FILE, TEXT));
         matrix.row("PublishService.check/4", Set.of(Verb.EDIT), by -> files.publisher()
                 .check(by, FILE, TEXT, 0));
         matrix.row("FileService.list/5", Permission.KNOWN, by -> files.reader().list(by, "prod", null, 10, NOW));

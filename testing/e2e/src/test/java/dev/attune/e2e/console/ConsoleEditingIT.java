@@ -515,6 +515,22 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
+    void release_namesAnOverlay_andCanIncludeIt() throws Exception {
+        String overlay = "/api/v1/" + openNewFile("zoned", "checkout=on\n") + "?cluster=east";
+        rest().send("PUT", overlay, "checkout=on\nzone=east\n");
+        setValue("checkout", "off");
+        browser.click("Review and release");
+        browser.sees("Overlay east of zoned/a.properties does not get the change of checkout.");
+
+        browser.click("Change these keys in the overlays too: east");
+        browser.sees("zoned / east / a.properties");
+        browser.confirm("Release to");
+        browser.sees("Released.");
+
+        assertThat(rest().send("GET", overlay, "").body()).contains("checkout=off", "zone=east");
+    }
+
+    @Test
     void environment_isCloned_andItsExportIsImported() throws Exception {
         server.put("origin", "shared", "db.yaml", "password: '{secret}s3cret'\n");
         browser.open("envs/origin/apps/shared/files/db.yaml?tab=settings");

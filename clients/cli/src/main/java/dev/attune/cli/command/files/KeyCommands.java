@@ -44,13 +44,16 @@ public final class KeyCommands {
         return path.queryUnlessEmpty("message", message).query("profile", profile);
     }
 
-    private static int send(CommandContext context, Coordinate file, ApiRequest edit) throws InterruptedException {
+    private static int send(CommandContext context, Coordinate file, ApiRequest edit, AllOverlaysOption overlays)
+            throws InterruptedException {
         ApiClient client = context.client();
         ApiResponse<PublishResponse> release = client.call(edit, PublishResponse.class);
         context.answer(
                 release,
                 body -> "released " + FileAddress.show(file) + " as release "
-                        + body.info().release());
+                        + body.info().release() + overlays.describe());
+        // Only overlays may have changed.
+        if (!release.body().created()) client.describeDelivery().ifPresent(context.terminal()::say);
         return ReleaseWarnings.of(context, client, file, release.body());
     }
 
@@ -102,6 +105,9 @@ public final class KeyCommands {
         @Mixin
         SubmitOption request = new SubmitOption();
 
+        @Mixin
+        AllOverlaysOption overlays = new AllOverlaysOption();
+
         @Option(
                 names = "--type",
                 paramLabel = "TYPE",
@@ -123,14 +129,15 @@ public final class KeyCommands {
             String marked = mark ? SecretSyntax.MARK + given : given;
             if (request.isGiven()) {
                 var edit = new DraftRequest.Edit(key, marked, null, type == null ? null : type.word(), profile);
-                return request.submit(context, file, message, strategy, edits -> edits.editKeys(file, List.of(edit)));
+                return request.submitAll(
+                        context, file, message, strategy, edits -> overlays.toEdits(edits, file, edit));
             }
             byte[] body = marked.getBytes(StandardCharsets.UTF_8);
             ApiPath path = exemptions
                     .addTo(path(file, key, message.text(), profile))
                     .query("type", type == null ? null : type.word())
                     .query("strategy", strategy.word());
-            int exit = send(context, file, ApiRequest.raw("PUT", path, body));
+            int exit = send(context, file, ApiRequest.raw("PUT", overlays.addTo(path), body), overlays);
             DottedNameNote.print(context, file, key);
             if (secret || given.contains(SecretSyntax.MARK)) ExposedReleaseOffer.print(context, file);
             return exit;
@@ -199,6 +206,9 @@ public final class KeyCommands {
         @Mixin
         SubmitOption request = new SubmitOption();
 
+        @Mixin
+        AllOverlaysOption overlays = new AllOverlaysOption();
+
         @Option(
                 names = "--profile",
                 paramLabel = "NAME",
@@ -213,10 +223,11 @@ public final class KeyCommands {
             Coordinate file = argument.file();
             if (request.isGiven()) {
                 var edit = new DraftRequest.Edit(key, null, true, null, profile);
-                return request.submit(context, file, message, strategy, edits -> edits.editKeys(file, List.of(edit)));
+                return request.submitAll(
+                        context, file, message, strategy, edits -> overlays.toEdits(edits, file, edit));
             }
             ApiPath path = path(file, key, message.text(), profile).query("strategy", strategy.word());
-            return send(context, file, ApiRequest.of("DELETE", emergency.addTo(path)));
+            return send(context, file, ApiRequest.of("DELETE", overlays.addTo(emergency.addTo(path))), overlays);
         }
     }
 }

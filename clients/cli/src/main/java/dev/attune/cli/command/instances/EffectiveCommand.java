@@ -4,6 +4,8 @@ import static dev.attune.api.ApiValues.orEmpty;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.attune.api.instances.EffectiveResponse;
+import dev.attune.api.instances.InstanceInfo;
+import dev.attune.api.instances.InstanceStatus;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
@@ -12,6 +14,7 @@ import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +36,7 @@ public final class EffectiveCommand extends BaseCommand {
             names = {"--overlay", "--cluster"},
             paramLabel = "NAME",
             description = "The overlay of the instance (default: default).")
-    String cluster = "default";
+    @Nullable String cluster;
 
     @Option(
             names = {"--data-center", "--data-centre"},
@@ -44,8 +47,8 @@ public final class EffectiveCommand extends BaseCommand {
     @Option(
             names = "--instance",
             paramLabel = "ID",
-            description = "The ID of the instance; canary rules with a percentage depend on it.")
-    String instance = "anonymous";
+            description = "The ID of an instance. If it is connected, the other options default to what it reports.")
+    @Nullable String instance;
 
     @Option(names = "--ip", paramLabel = "IP", description = "The IP address of the instance.")
     String ip = "";
@@ -66,15 +69,16 @@ public final class EffectiveCommand extends BaseCommand {
     public Integer call() {
         String[] parts = address.split("/", -1);
         if (parts.length != 2) throw new IllegalArgumentException("application: " + address + " (expected: env/app)");
+        if (instance != null) adoptIdentity(ApiPath.application(parts[0], parts[1]), instance);
         StringJoiner pairs = new StringJoiner(",");
         labels.forEach((key, value) -> pairs.add(key + "=" + value));
         var response = context.client()
                 .get(
                         ApiPath.application(parts[0], parts[1])
                                 .resolve("effective")
-                                .query("cluster", cluster)
+                                .query("cluster", requireNonNullElse(cluster, Coordinate.DEFAULT_CLUSTER))
                                 .query("dataCentre", dataCentre)
-                                .query("instance", instance)
+                                .query("instance", requireNonNullElse(instance, "anonymous"))
                                 .query("ip", ip)
                                 .query("labels", pairs.toString())
                                 .query("secrets", chooseSecrets())
@@ -106,6 +110,30 @@ public final class EffectiveCommand extends BaseCommand {
             context.terminal()
                     .say("attune: no file defines " + String.join(", ", open) + ". The application must define it.");
         return 0;
+    }
+
+    /** Fills the options that were not given from the connected instance. */
+    private void adoptIdentity(ApiPath application, String id) {
+        InstanceInfo found =
+                InstancePager.readApplication(context, application.resolve("instances")).body().instances().stream()
+                        .map(InstanceStatus::info)
+                        .filter(each -> each.id().equals(id))
+                        .findFirst()
+                        .orElse(null);
+        if (found == null) {
+            context.terminal()
+                    .say("attune: " + id + " is not connected, so its overlay and labels are only those that you give");
+            return;
+        }
+        if (cluster == null) cluster = found.cluster();
+        if (dataCentre.isEmpty()) dataCentre = found.dataCentre();
+        if (ip.isEmpty()) ip = found.ip();
+        found.labels().forEach((key, value) -> {
+            // The query separates labels by commas.
+            if ((key + value).contains(","))
+                context.terminal().say("attune: the label " + key + " is ignored, because it contains a comma");
+            else labels.putIfAbsent(key, value);
+        });
     }
 
     private @Nullable String chooseSecrets() {

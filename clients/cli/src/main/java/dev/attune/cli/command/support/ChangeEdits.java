@@ -1,8 +1,10 @@
 package dev.attune.cli.command.support;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.drafts.DraftResponse;
+import dev.attune.api.files.CheckResponse;
 import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.cli.api.ApiClient;
@@ -12,6 +14,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +48,37 @@ public record ChangeEdits(ApiClient client, boolean plaintext) {
                 draft.base64() == null
                         ? Objects.requireNonNull(draft.text()).getBytes(StandardCharsets.UTF_8)
                         : Base64.getDecoder().decode(draft.base64()));
+    }
+
+    /** Returns the edit of a default file, followed by edits that change the same keys in its overlays. */
+    public List<ChangeRequest.Edit> withOverlays(Coordinate file, ChangeRequest.Edit edit) {
+        if (!file.cluster().equals(Coordinate.DEFAULT_CLUSTER))
+            throw new IllegalArgumentException(
+                    file + " is in an overlay (expected: the default file, to write all overlays)");
+        byte[] content = edit.base64() == null
+                ? Objects.requireNonNull(edit.text()).getBytes(StandardCharsets.UTF_8)
+                : Base64.getDecoder().decode(edit.base64());
+        CheckResponse check = client.call(
+                        ApiRequest.raw(
+                                "POST", ApiPath.file(file).resolve("check").flag("missed", true), content),
+                        CheckResponse.class)
+                .body();
+        if (check.summary().valid() && check.keys().isEmpty())
+            throw new IllegalArgumentException(
+                    "the default file has this value already (expected: --overlay NAME, to submit the change of an overlay)");
+        List<ChangeRequest.Edit> edits = new ArrayList<>(List.of(edit));
+        for (CheckResponse.Missed each : ApiValues.orEmpty(check.missed())) {
+            if (each.cluster().equals(file.cluster())) continue;
+            if (each.base64() == null)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "The key cannot be changed in overlay " + each.cluster() + ". Edit that file.");
+            edits.add(toEdit(
+                    new Coordinate(file.environment(), file.application(), each.cluster(), file.file()),
+                    each.release(),
+                    Base64.getDecoder().decode(each.base64())));
+        }
+        return edits;
     }
 
     /** A change names its base release and is released as written, so the tuned values must be in its content. */

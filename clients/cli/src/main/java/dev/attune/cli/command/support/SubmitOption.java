@@ -36,6 +36,16 @@ public final class SubmitOption {
             MessageOption message,
             StrategyOption strategy,
             Function<ChangeEdits, ChangeRequest.Edit> edit) {
+        return submitAll(context, file, message, strategy, edits -> List.of(edit.apply(edits)));
+    }
+
+    /** Submits several edits in the environment of a file, and returns the exit code. */
+    public int submitAll(
+            CommandContext context,
+            Coordinate file,
+            MessageOption message,
+            StrategyOption strategy,
+            Function<ChangeEdits, List<ChangeRequest.Edit>> create) {
         CommandLine.ParseResult given =
                 Objects.requireNonNull(command).commandLine().getParseResult();
         for (String option : DIRECT_OPTIONS)
@@ -48,7 +58,7 @@ public final class SubmitOption {
         ChangeSubmitter.submit(
                 context,
                 file.environment(),
-                new ChangeRequest(message.text(), List.of(edit.apply(edits)), rollout, null, null));
+                new ChangeRequest(message.text(), create.apply(edits), rollout, null, null));
         return 0;
     }
 }

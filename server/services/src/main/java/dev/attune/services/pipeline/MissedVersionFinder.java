@@ -1,0 +1,132 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.format.Document;
+import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.release.GrayRule;
+import dev.attune.config.release.Lookup;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.http.memory.RequestMemory;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.policies.InstanceReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the overlays and canary rules that keep other values than a write sets, in one view. Not thread-safe; blocks. */
+final class MissedVersionFinder {
+    private final InstanceReader instances;
+    private final CompatibilityLevel level;
+    private final Overlays overlays = new Overlays();
+    private final Map<String, List<InstanceRecord>> fleets = new HashMap<>();
+
+    MissedVersionFinder(InstanceReader instances, CompatibilityLevel level) {
+        this.instances = instances;
+        this.level = level;
+    }
+
+    /** @param moves all moves of a write that is stored, but may still be rolling out */
+    List<MissedVersion> find(
+            FileSnapshot snapshot, FileMove move, Map<Coordinate, FileMove> moves, List<KeyEdit> named) {
+        List<FileSnapshot> others = overlays.find(snapshot);
+        if (others.isEmpty() && snapshot.present().gray().isEmpty()) return List.of();
+        WrittenKeys written = compare(snapshot, move).include(named);
+        List<MissedVersion> missed = findRules(snapshot, written, snapshot.current() != move.after());
+        for (FileSnapshot each : others) {
+            FileMove own = moves.get(each.file());
+            if (own != null && (own.before() == 0 || own.after() == 0)) continue;
+            List<String> keys = own == null
+                    ? written.listDiffering(Overlays.parseCurrent(each))
+                    : written.listLeftOut(compare(each, own));
+            if (!keys.isEmpty()) missed.add(describeOverlay(each, keys, null));
+        }
+        return missed;
+    }
+
+    /** Returns what a release of this content would miss. */
+    List<MissedVersion> preview(FileSnapshot snapshot, Bytes content, Predicate<Coordinate> readable) {
+        List<FileSnapshot> others = overlays.find(snapshot);
+        if (snapshot.current() == 0
+                || (others.isEmpty() && snapshot.present().gray().isEmpty())) return List.of();
+        Document current = Overlays.parseCurrent(snapshot);
+        WrittenKeys written = new WrittenKeys(
+                current, Document.stored(snapshot.file().file(), snapshot.format(), content, NodeLimits.parsing()));
+        List<MissedVersion> missed = findRules(snapshot, written, true);
+        List<KeyEdit> edits = written.toEdits();
+        for (FileSnapshot each : others) {
+            if (!readable.test(each.file())) continue;
+            Document overlay = Overlays.parseCurrent(each);
+            List<String> keys = written.listDiffering(overlay);
+            if (keys.isEmpty()) continue;
+            RequestMemory.announce(4L * (overlay.bytes().size() + content.size()));
+            missed.add(describeOverlay(each, keys, Overlays.copyEdits(current, edits, overlay)));
+        }
+        return missed;
+    }
+
+    private static WrittenKeys compare(FileSnapshot snapshot, FileMove move) {
+        return new WrittenKeys(Overlays.parse(snapshot, move.before()), Overlays.parse(snapshot, move.after()));
+    }
+
+    /** @param pending whether the write is not current yet, so that no rule has followed it */
+    private List<MissedVersion> findRules(FileSnapshot snapshot, WrittenKeys written, boolean pending) {
+        Pointer pointer = snapshot.present();
+        boolean willFollow = pending && level.enables(CompatibilityLevel.Behavior.CANARIES_FOLLOW);
+        List<MissedVersion> missed = new ArrayList<>();
+        for (GrayRule rule : pointer.gray()) {
+            Document version = Overlays.parse(snapshot, rule.release());
+            List<String> keys = willFollow ? written.listOverridden(version) : written.listDiffering(version);
+            if (keys.isEmpty() && version.keys() != null) continue;
+            missed.add(new MissedVersion(
+                    snapshot.file(),
+                    rule.name(),
+                    rule.release(),
+                    keys,
+                    listInstances(snapshot, each -> pointer.releaseFor(each) == rule.release()),
+                    null));
+        }
+        return missed;
+    }
+
+    private MissedVersion describeOverlay(FileSnapshot overlay, List<String> keys, @Nullable Bytes edited) {
+        return new MissedVersion(
+                overlay.file(), "", overlay.current(), keys, listInstances(overlay, each -> true), edited);
+    }
+
+    private List<String> listInstances(FileSnapshot snapshot, Predicate<InstanceSpec> selected) {
+        Coordinate file = snapshot.file();
+        Set<String> present = overlays.findInAll(snapshot).stream()
+                .map(each -> each.file().cluster())
+                .collect(Collectors.toSet());
+        return fleets
+                .computeIfAbsent(file.application(), name -> instances
+                        .list(file.environment(), name, snapshot.view().level())
+                        .value())
+                .stream()
+                .filter(each -> each.files().isEmpty() || each.files().contains(file.file()))
+                .map(each -> each.spec().toSpec())
+                .filter(each -> findOverlay(each, present).equals(file.cluster()))
+                .filter(selected)
+                .map(InstanceSpec::id)
+                .distinct()
+                .toList();
+    }
+
+    private static String findOverlay(InstanceSpec instance, Set<String> present) {
+        return Lookup.order(instance.cluster(), instance.dataCentre()).stream()
+                .filter(present::contains)
+                .findFirst()
+                .orElse(Coordinate.DEFAULT_CLUSTER);
+    }
+}

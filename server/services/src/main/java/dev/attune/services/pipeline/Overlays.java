@@ -1,0 +1,127 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.memory.NodeLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the overlays of default files in one view, and adapts key edits to them. Not thread-safe; blocks. */
+final class Overlays {
+    private final Map<String, List<String>> namesByApplication = new HashMap<>();
+
+    /** Returns the files that replace a default file for some instances; none for a file in an overlay. */
+    List<FileSnapshot> find(FileSnapshot snapshot) {
+        return snapshot.file().cluster().equals(Coordinate.DEFAULT_CLUSTER) ? findInAll(snapshot) : List.of();
+    }
+
+    /** Returns the files of this name in all overlays except the default one. */
+    List<FileSnapshot> findInAll(FileSnapshot snapshot) {
+        Coordinate file = snapshot.file();
+        return namesByApplication.computeIfAbsent(file.application(), any -> listNames(snapshot.view(), file)).stream()
+                .map(name ->
+                        snapshot.readOther(new Coordinate(file.environment(), file.application(), name, file.file())))
+                .filter(each -> each.current() > 0)
+                .toList();
+    }
+
+    /** Reads one key for each overlay, because an application can have thousands of files. */
+    private static List<String> listNames(StoreView view, Coordinate file) {
+        KeyRange all = FileKeys.pointers(file.environment(), file.application());
+        List<String> names = new ArrayList<>();
+        Optional<Bytes> next = view.firstKey(all);
+        while (next.isPresent()) {
+            String name = FileKeys.parse(next.get()).file().cluster();
+            if (!name.equals(Coordinate.DEFAULT_CLUSTER)) names.add(name);
+            Bytes after =
+                    KeyRange.prefix(all.start().concat(Bytes.utf8(name + "/"))).end();
+            next = view.firstKey(new KeyRange(after, all.end()));
+        }
+        return names;
+    }
+
+    /** Returns an edit of a default file, followed by the same edit of each of its overlays. */
+    List<FileEdit> expand(FileSnapshot snapshot, FileEdit.EditKeys edit, boolean plaintext) {
+        if (!edit.file().cluster().equals(Coordinate.DEFAULT_CLUSTER))
+            throw FileRequests.invalid(
+                    edit.file() + " is in an overlay (expected: the default file, to write all overlays)");
+        List<KeyEdit> keys = plaintext ? edit.keys() : markSecrets(parseCurrent(snapshot), edit.keys());
+        List<FileEdit> edits = new ArrayList<>(List.of(edit));
+        for (FileSnapshot each : find(snapshot)) {
+            List<KeyEdit> needed = selectNeeded(parseCurrent(each), keys);
+            if (!needed.isEmpty()) edits.add(new FileEdit.EditKeys(each.file(), ReleaseMetadata.ANY_BASE, needed));
+        }
+        return edits;
+    }
+
+    /** Returns the content of an overlay after edits of its default file; null if they do not fit its structure. */
+    static @Nullable Bytes copyEdits(Document defaults, List<KeyEdit> keys, Document overlay) {
+        if (!KeyEdits.isAffordable(keys.size(), overlay.bytes().size())) return null;
+        try {
+            Document edited = overlay;
+            for (KeyEdit each : selectNeeded(overlay, markSecrets(defaults, keys)))
+                edited = SecretMarks.applyKeepingSecret(edited, each);
+            return edited.bytes();
+        } catch (AttuneException e) {
+            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            return null;
+        }
+    }
+
+    /** A new value of a secret must not be stored in plaintext where an overlay has a plain value or a placeholder. */
+    private static List<KeyEdit> markSecrets(Document defaults, List<KeyEdit> keys) {
+        return keys.stream()
+                .map(each -> {
+                    String value = each.value();
+                    boolean unmarked = value != null
+                            && !SecretMarks.isSecret(value)
+                            && KeyEdits.get(defaults, each.key(), each.profile())
+                                    .filter(SecretMarks::isSecret)
+                                    .isPresent();
+                    return unmarked ? new KeyEdit(each.key(), SecretSyntax.MARK + value, null, each.profile()) : each;
+                })
+                .toList();
+    }
+
+    /** Leaves out the removals of keys that an overlay does not have. */
+    private static List<KeyEdit> selectNeeded(Document overlay, List<KeyEdit> keys) {
+        return keys.stream()
+                .filter(each -> each.value() != null || isPresent(overlay, each))
+                .toList();
+    }
+
+    private static boolean isPresent(Document overlay, KeyEdit removal) {
+        try {
+            KeyEdits.apply(overlay, removal);
+            return true;
+        } catch (AttuneException e) {
+            // The plan reports any other failure, with the name of the file.
+            return e.code() != ErrorCode.NOT_FOUND;
+        }
+    }
+
+    static Document parseCurrent(FileSnapshot snapshot) {
+        return parse(snapshot, snapshot.present().stable());
+    }
+
+    static Document parse(FileSnapshot snapshot, long release) {
+        return snapshot.readRelease(release).parse(snapshot.file().file(), NodeLimits.parsing());
+    }
+}

@@ -1,0 +1,125 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.ManualValue;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.policies.InstanceReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Tells a writer which instances a write misses, and which tuning it ends. This runs after the commit, so it cannot delay or prevent an
+ * emergency release. Thread-safe; blocks.
+ */
+public final class WriteEffects {
+    private static final int WARNINGS_MAX = 5;
+
+    private final KeyspaceClient store;
+    private final Transactions transactions;
+    private final DeclaredValues declared;
+    private final InstanceReader instances;
+    private final FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
+
+    WriteEffects(KeyspaceClient store, DeclaredValues declared, InstanceReader instances) {
+        this.store = store;
+        this.transactions = new Transactions(store);
+        this.declared = declared;
+        this.instances = instances;
+    }
+
+    /** Returns the status of a committed write with its warnings. */
+    public DeliveryStatus addTo(DeliveryStatus status, PreparedWrite write) {
+        List<KeyEdit> named = write.plan().unwrap().batch().edits().get(0) instanceof FileEdit.EditKeys edit
+                ? edit.keys()
+                : List.of();
+        List<FileMove> moves = write.writes().moves().stream()
+                .map(each -> new FileMove(each.file(), each.before(), each.after()))
+                .filter(each -> each.before() != each.after() || !named.isEmpty())
+                .toList();
+        return status.warn(describe(moves, named, ReadLevel.atLeast(status.revision())));
+    }
+
+    /** Returns the warnings, in ASCII, for the moves of a rollout that has started. */
+    public Optional<String> describe(List<FileMove> moves) {
+        return describe(moves, List.of(), ReadLevel.LINEARIZABLE);
+    }
+
+    private Optional<String> describe(List<FileMove> moves, List<KeyEdit> named, ReadLevel level) {
+        List<String> warnings;
+        try {
+            warnings = transactions.read(level, view -> listWarnings(view, moves, named));
+        } catch (AttuneException e) {
+            return Optional.of("Overlays, canary rules and tuned keys could not be compared with this write.");
+        }
+        return warnings.stream()
+                .limit(WARNINGS_MAX)
+                .reduce((one, other) -> one + " " + other)
+                .map(text -> text.replaceAll("[^ -~]", "?")
+                        + (warnings.size() > WARNINGS_MAX ? " More such warnings are omitted." : ""));
+    }
+
+    private List<String> listWarnings(StoreView view, List<FileMove> moves, List<KeyEdit> named) {
+        Map<Coordinate, FileMove> byFile = moves.stream().collect(Collectors.toMap(FileMove::file, each -> each));
+        MissedVersionFinder finder = new MissedVersionFinder(instances, store.compatibilityLevel());
+        List<String> warnings = new ArrayList<>();
+        for (FileMove move : moves) {
+            if (move.before() == 0 || move.after() == 0 || warnings.size() > WARNINGS_MAX) continue;
+            FileSnapshot snapshot = FileSnapshot.read(view, cache, move.file());
+            // The new release of a canary rule is not meant for the other instances.
+            if (snapshot.current() == 0
+                    || snapshot.present().gray().stream().anyMatch(rule -> rule.release() == move.after())) continue;
+            finder.find(snapshot, move, byFile, named).forEach(each -> warnings.add(each.describe()));
+            for (DeclaredValues.Replacement each :
+                    declared.listReplaced(snapshot, move.before(), () -> snapshot.readRelease(move.after())
+                            .release()
+                            .text())) describeTuning(snapshot, each).ifPresent(warnings::add);
+        }
+        return warnings;
+    }
+
+    private Optional<String> describeTuning(FileSnapshot snapshot, DeclaredValues.Replacement change) {
+        Coordinate file = snapshot.file();
+        String policy = change.policy().metadata().name();
+        boolean neverWaits = change.policy().offValue().isPresent()
+                && store.compatibilityLevel().enables(CompatibilityLevel.Behavior.FLAG_OFF_FIRST);
+        if (!neverWaits
+                && ManualValue.suspendsTuning(
+                        store,
+                        file,
+                        change.key(),
+                        change.value(),
+                        snapshot.present().timeMillis()))
+            return Optional.of("Policy " + policy + " leaves " + change.key()
+                    + " alone for an hour. To end that sooner, run: attune tune unpin " + file.environment() + "/"
+                    + file.application() + " " + change.key() + ".");
+        return Optional.ofNullable(change.tuned())
+                .map(tuned -> "Policy " + policy + " had tuned " + change.key() + " to " + tuned
+                        + ", and starts again from the new value.");
+    }
+
+    /** Returns what a release of a valid content would miss, among the overlays that the caller may read. */
+    public List<MissedVersion> previewMissed(Coordinate file, Bytes content, Predicate<Coordinate> readable) {
+        try {
+            return transactions.run(view -> new MissedVersionFinder(instances, store.compatibilityLevel())
+                    .preview(FileSnapshot.read(view, cache, file), content, readable));
+        } catch (InvalidDocumentException e) {
+            // A content that is one secret has no keys to compare. The write itself still warns.
+            return List.of();
+        }
+    }
+}

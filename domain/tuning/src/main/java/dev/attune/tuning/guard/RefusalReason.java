@@ -10,7 +10,7 @@ public enum RefusalReason {
     FROZEN("changes are frozen"),
     /** Metrics are missing or insufficient. */
     NO_DATA("too little is known"),
-    /** A rollout locks the key's file. */
+    /** A rollout holds the key. */
     BUSY("another change is in progress"),
     /** Another policy owns the key. */
     CONFLICT("another policy owns the key"),

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
  * @param recoverySecond when an incident ends; 0 without one
  * @param models creates the service; each one gets the same load
  */
-record Scenario(
+public record Scenario(
         String spec, int declared, int low, int high, int fixedMax, int recoverySecond, Supplier<ServiceModel> models) {
-    static final int SECONDS = 3_600;
+    public static final int SECONDS = 3_600;
 
     private static final String POOL = "preset: connection-pool";
     private static final String REFUSALS =
@@ -22,7 +22,7 @@ record Scenario(
             "key: k, goal: {metric: 'ratio(adapter_caffeine_hits_total, cache_lookups_total, 30s)', above: 90%, helps: higher}";
 
     /** The kinds of scenarios. */
-    enum Kind {
+    public enum Kind {
         PEAKS(false),
         PEAKS_BEYOND_THE_POOL(true),
         POOL_TOO_SMALL(true),
@@ -42,7 +42,11 @@ record Scenario(
         CACHE_GOAL_OUT_OF_REACH(true),
         LOCK_AND_POOL_TOO_SMALL(true),
         RATE_LIMIT_COLLAPSE(true),
-        RATE_LIMIT_IN_LARGE_STEPS(true);
+        RATE_LIMIT_IN_LARGE_STEPS(true),
+        // The limit falls when the throttling is almost over.
+        RATE_LIMIT_SHORT_INCIDENTS(false),
+        BACKLOG_WITH_THROUGHPUT(true),
+        BACKLOG_STUCK_WITH_THROUGHPUT(true);
 
         /** Whether the policy is expected to come near the best fixed value. */
         final boolean improves;
@@ -52,7 +56,12 @@ record Scenario(
         }
     }
 
-    static Scenario of(Kind kind, long seed) {
+    public String policyText() {
+        return "kind: TuningPolicy\nmetadata: {name: p, app: orders}\nspec: {mode: auto, envelope: [" + low + ", "
+                + high + "], " + spec + "}";
+    }
+
+    public static Scenario of(Kind kind, long seed) {
         Noise random = new Noise(seed * 100 + kind.ordinal());
         return switch (kind) {
             case PEAKS -> peaks(random, seed, between(random, 0.7, 0.95));
@@ -68,7 +77,13 @@ record Scenario(
             case LOCK_AND_POOL_TOO_SMALL -> lock(random, seed);
             case RATE_LIMIT_COLLAPSE -> collapse(random, seed);
             case RATE_LIMIT_IN_LARGE_STEPS -> smallLimit(random, seed);
-            case BACKLOG, BACKLOG_PEAKS, BACKLOG_STALL, BACKLOG_WITHOUT_DIRECTION -> backlog(random, seed, kind);
+            case RATE_LIMIT_SHORT_INCIDENTS -> shortThrottling(random, seed);
+            case BACKLOG,
+                    BACKLOG_WITH_THROUGHPUT,
+                    BACKLOG_STUCK_WITH_THROUGHPUT,
+                    BACKLOG_PEAKS,
+                    BACKLOG_STALL,
+                    BACKLOG_WITHOUT_DIRECTION -> backlog(random, seed, kind);
             case BACKLOG_OVERLOAD -> overload(random, seed);
             case CACHE_GOAL_OUT_OF_REACH -> scannedCache(random, seed);
             case CACHE_PRESET -> cache(random, seed, "preset: cache-size");
@@ -170,6 +185,15 @@ record Scenario(
         return limiter(seed, limit, end, second -> second < 300 || second >= end ? 2 * limit : allowed);
     }
 
+    /** A partner throttles for 20 to 60 seconds, every three to eight minutes. */
+    private static Scenario shortThrottling(Noise random, long seed) {
+        int limit = (int) between(random, 15, 300);
+        int period = (int) between(random, 180, 480);
+        double length = between(random, 20, 60);
+        double allowed = limit * between(random, 0.2, 0.7);
+        return limiter(seed, limit, 0, second -> second % period >= period - length ? allowed : 2 * limit);
+    }
+
     private static Scenario limiter(long seed, int limit, int end, IntToDoubleFunction capacity) {
         return new Scenario(
                 REFUSALS + ", helps: lower}",
@@ -221,7 +245,13 @@ record Scenario(
     }
 
     private static Scenario backlog(Noise random, long seed, Kind kind) {
-        String direction = kind == Kind.BACKLOG_WITHOUT_DIRECTION ? "}" : ", helps: higher}";
+        String direction =
+                switch (kind) {
+                    case BACKLOG_WITHOUT_DIRECTION -> "}";
+                    case BACKLOG_WITH_THROUGHPUT, BACKLOG_STUCK_WITH_THROUGHPUT ->
+                        ", helps: higher, throughput: 'rate(consumed_total, 20s)'}";
+                    default -> ", helps: higher}";
+                };
         int workers = (int) between(random, 2, 10);
         double perWorker = between(random, 2, 20);
         double capacity = workers * perWorker;
@@ -229,7 +259,8 @@ record Scenario(
         double peak = capacity * between(random, 1.3, 4);
         IntToDoubleFunction load = kind == Kind.BACKLOG_PEAKS ? recur(random, base, peak) : rise(random, base, peak);
         double stallEnd = kind == Kind.BACKLOG_STALL ? between(random, 1_500, 2_100) : 0;
-        IntToDoubleFunction downstream = second -> second > 1_200 && second < stallEnd ? base / 2 : 100 * peak;
+        double usual = kind == Kind.BACKLOG_STUCK_WITH_THROUGHPUT ? capacity : 100 * peak;
+        IntToDoubleFunction downstream = second -> second > 1_200 && second < stallEnd ? base / 2 : usual;
         int high = (int) (workers * between(random, 6, 14));
         long lag = Math.round(capacity * between(random, 5, 20));
         return new Scenario(

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * @param ofBest the good responses as a share of those with the best fixed value
  * @param recoverySeconds from the end of the incident until 30 seconds have 95% of the good responses of any fixed value
  */
-record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, List<Change> changes) {
+public record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, List<Change> changes) {
     /** The value that the key got at a second, and the evidence for it. */
     record Change(int second, double value, Map<String, Double> evidence) {
         @Override
@@ -49,7 +49,15 @@ record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, Lis
 
     static ScenarioRun of(Scenario scenario) {
         List<Change> changes = new ArrayList<>();
-        double[] tuned = runTuned(scenario, changes);
+        return compare(scenario, runTuned(scenario, changes), changes, 0, STEPS);
+    }
+
+    /** Compares the good responses of each step with those of fixed values, in the steps {@code from <= step < to}. */
+    public static ScenarioRun compare(Scenario scenario, double[] tuned, int from, int to) {
+        return compare(scenario, tuned, List.of(), from, to);
+    }
+
+    private static ScenarioRun compare(Scenario scenario, double[] tuned, List<Change> changes, int from, int to) {
         double[] declared = runFixed(scenario, scenario.declared());
         List<double[]> fixed = new ArrayList<>(List.of(declared));
         for (int i = 1; i <= FIXED_VALUES; i++) {
@@ -63,8 +71,8 @@ record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, Lis
                 .findFirst()
                 .orElse(STEPS);
         return new ScenarioRun(
-                sum(tuned, 0, STEPS) / sum(declared, 0, STEPS),
-                sum(tuned, 0, STEPS) / findBest(fixed, 0, STEPS),
+                sum(tuned, from, to) / sum(declared, from, to),
+                sum(tuned, from, to) / findBest(fixed, from, to),
                 end == 0 ? Double.NaN : (double) (recovered - end) * ServiceModel.STEP_SECONDS,
                 changes);
     }
@@ -86,10 +94,8 @@ record ScenarioRun(double ofDeclared, double ofBest, double recoverySeconds, Lis
     }
 
     private static double[] runTuned(Scenario scenario, List<Change> changes) {
-        TuningPolicy policy = (TuningPolicy) PoolFleet.READER
-                .read("kind: TuningPolicy\nmetadata: {name: p, app: orders}\nspec: {envelope: [" + scenario.low() + ", "
-                        + scenario.high() + "], " + scenario.spec() + "}")
-                .get(0);
+        TuningPolicy policy =
+                (TuningPolicy) PoolFleet.READER.read(scenario.policyText()).get(0);
         SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
         store.want(policy.selectors(), List.of());
         Decider decider = policy.decider("r1", null);

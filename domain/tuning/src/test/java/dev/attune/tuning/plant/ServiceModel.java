@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 
 /** Three instances of a service with one tunable key, in virtual time. Loads and capacities are functions of the second. */
-interface ServiceModel {
+public interface ServiceModel {
     List<String> IDS = List.of("a", "b", "c");
     int STEP_SECONDS = 10;
 
@@ -123,6 +123,7 @@ interface ServiceModel {
                 lags[i] -= done;
                 if (lags[i] < 30 * rate) good += done;
                 report.gauge("consumer_lag", IDS.get(i), lags[i]);
+                report.count("consumed_total", IDS.get(i), done);
             }
             return good;
         };

@@ -20,8 +20,10 @@ class TuningScenariosTest {
     private static final int SEEDS = Integer.getInteger("attune.seeds", 20);
 
     /** The declared limit is the best one here, and holding the goal costs the calls until a probe finds the recovery. */
-    private static final Set<Scenario.Kind> REFUSALS_ARE_FREE =
-            Set.of(Scenario.Kind.RATE_LIMIT_COLLAPSE, Scenario.Kind.RATE_LIMIT_IN_LARGE_STEPS);
+    private static final Set<Scenario.Kind> REFUSALS_ARE_FREE = Set.of(
+            Scenario.Kind.RATE_LIMIT_COLLAPSE,
+            Scenario.Kind.RATE_LIMIT_SHORT_INCIDENTS,
+            Scenario.Kind.RATE_LIMIT_IN_LARGE_STEPS);
 
     @ParameterizedTest
     @EnumSource
@@ -44,6 +46,8 @@ class TuningScenariosTest {
 
         if (kind.improves)
             assertThat(median(runs, ScenarioRun::ofBest)).as("%s", runs).isGreaterThanOrEqualTo(0.95);
+        if (kind == Scenario.Kind.RATE_LIMIT_SHORT_INCIDENTS)
+            assertThat(median(runs, ScenarioRun::ofDeclared)).as("%s", runs).isGreaterThanOrEqualTo(0.8);
         if (REFUSALS_ARE_FREE.contains(kind)) return;
         assertThat(median(runs, ScenarioRun::ofDeclared)).as("%s", runs).isGreaterThanOrEqualTo(0.98);
         double recovery = median(runs, ScenarioRun::recoverySeconds);
@@ -83,6 +87,17 @@ class TuningScenariosTest {
             assertThat(1 - accepted / sent).as("seed %d: %s", seed, changes).isLessThan(0.05);
             assertThat(changes).as("a probe undoes no step").noneMatch(each -> each.evidence()
                     .containsKey(GoalStep.UNDOES));
+        }
+    }
+
+    @Test
+    void workersThatCompleteNoMoreWork_areTakenBack() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Scenario scenario = Scenario.of(Scenario.Kind.BACKLOG_STUCK_WITH_THROUGHPUT, seed);
+            assertThat(ScenarioRun.listChanges(scenario))
+                    .as("seed %d", seed)
+                    .anyMatch(each -> each.evidence().containsKey(GoalStep.UNDOES))
+                    .allMatch(each -> each.value() < scenario.high());
         }
     }
 

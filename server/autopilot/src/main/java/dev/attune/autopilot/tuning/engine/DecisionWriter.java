@@ -242,8 +242,8 @@ final class DecisionWriter {
         PolicyId id = at.policy().id();
         boolean forbidden = !at.snapshot().killed(id, now).isEmpty()
                 || !at.snapshot().pinned(id, key, now).isEmpty();
-        // A kill switch or a pin also prevents a rollback. A rollout that locks the file ends soon.
-        if (forbidden || at.view().lockedBy(file.file()) != 0) return;
+        // A kill switch or a pin also prevents a rollback. A rollout of the key replaces the value anyway.
+        if (forbidden || services.findHolder(at.view(), file.file(), key) != 0) return;
         String sentence = id.name() + " takes " + key + " back from " + value + " to " + watched.before() + ", as "
                 + judgement.reason() + ".";
         changes.revert(

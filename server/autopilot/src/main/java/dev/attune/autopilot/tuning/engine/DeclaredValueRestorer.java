@@ -83,7 +83,7 @@ final class DeclaredValueRestorer {
         return state == null || state.tripped().isEmpty() ? "" : "it has stopped";
     }
 
-    /** Returns whether a key was restored. A pin or a rollout of the file delays that. */
+    /** Returns whether a key was restored. A pin or a rollout of the key delays that. */
     boolean restore(PolicyId id) {
         PolicyState state = snapshot.state(id).orElseThrow();
         DecisionEntry.Said last = state.last();
@@ -91,8 +91,9 @@ final class DeclaredValueRestorer {
         String key = last.key();
         for (Coordinate target : listFiles(id)) {
             String declared = DeclaredValues.findDeclared(services.reads(), target, key, state.expected());
-            if (declared.equals(state.expected()) || view.lockedBy(target) != 0 || hasActingPolicy(target, key))
-                continue;
+            if (declared.equals(state.expected())
+                    || services.findHolder(view, target, key) != 0
+                    || hasActingPolicy(target, key)) continue;
             Optional<TargetFile> file = TargetFile.find(services.cachedPolicies(), view, target)
                     .filter(each -> each.setting(key).map(Setting::text).equals(Optional.of(state.expected())));
             if (file.isEmpty()) continue;

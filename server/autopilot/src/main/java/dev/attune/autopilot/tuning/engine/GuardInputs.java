@@ -103,7 +103,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 .withOverrides(snapshot.killed(policy.id(), nowMillis), pinned, frozen)
                 .binding(binding)
                 .withConcurrentChanges(
-                        urgent ? "" : view.describeLock(policy.target(), rollout),
+                        urgent ? "" : services.describeLock(at, rollout),
                         "",
                         inFlight,
                         full ? GuardFacts.ENVIRONMENT_FULL : 0)

@@ -1,11 +1,16 @@
 package dev.attune.autopilot.tuning.engine;
 
+import dev.attune.autopilot.tuning.state.AppView;
+import dev.attune.autopilot.tuning.state.LoadedPolicy;
+import dev.attune.autopilot.tuning.state.PolicyContext;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
 import dev.attune.services.rollouts.RolloutOperations;
+import dev.attune.tuning.policy.Action;
 import java.time.Clock;
 
 /**
@@ -24,4 +29,19 @@ public record TuningServices(
         PolicySignals signals,
         PolicyCache cachedPolicies,
         TuningMetrics metrics,
-        Clock clock) {}
+        Clock clock) {
+    /** Returns the rollout that keeps an immediate change of a key out of its file; 0 for none. Blocks. */
+    long findHolder(AppView view, Coordinate file, String key) {
+        return view.lockedBy(file) == 0 ? 0 : pipeline.findHolder(file, key);
+    }
+
+    /** Returns which rollout other than {@code own} a policy must wait for; empty if none. A change in stages needs the whole file. */
+    public String describeLock(PolicyContext at, long own) {
+        LoadedPolicy policy = at.policy();
+        boolean staged = policy.climbs()
+                || at.strategy() == Action.Strategy.PROGRESSIVE
+                || HoldOut.applies(policy, at.view(), false);
+        long rollout = staged ? at.view().lockedBy(policy.target()) : findHolder(at.view(), policy.target(), at.key());
+        return rollout == 0 || rollout == own ? "" : "rollout " + rollout + " moves " + policy.target();
+    }
+}

@@ -111,7 +111,7 @@ public final class DecisionService {
         require(at.snapshot().pinned(id, key, now), "The key is pinned: ");
         require(at.policy().spec().frozen(now), "Changes are frozen: ");
         require(at.view().frozen(now), "Changes are frozen: ");
-        require(at.view().describeLock(at.policy().target(), 0), "Another change is in progress: ");
+        require(services.describeLock(at, 0), "Another change is in progress: ");
         requireValue(file, key, from, "");
     }
 

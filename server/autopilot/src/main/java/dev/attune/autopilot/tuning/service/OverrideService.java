@@ -17,6 +17,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.files.ManualValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.PublishResult;
@@ -104,6 +105,7 @@ public final class OverrideService {
         requireKey(key);
         TransactionBuilder transaction = new TransactionBuilder()
                 .write(Operation.Delete.of(TuneKeys.pin(environment, application, key)))
+                .write(ManualValue.forget(environment, application, key))
                 .write(services.audit()
                         .record(caller.name(), "tune.unpin", environment + "/" + application + " " + key, ""));
         done(transaction);

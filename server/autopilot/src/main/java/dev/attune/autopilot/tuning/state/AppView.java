@@ -88,12 +88,6 @@ public record AppView(
         return canaries;
     }
 
-    /** Returns which rollout other than {@code own} locks a file; empty if none does. */
-    public String describeLock(Coordinate file, long own) {
-        long rollout = lockedBy(file);
-        return rollout == 0 || rollout == own ? "" : "rollout " + rollout + " moves " + file;
-    }
-
     /** Returns the reason of the environment's active freeze; empty if there is none. */
     public String frozen(long nowMillis) {
         for (EnvironmentSettings.Freeze each : rules.freezes())

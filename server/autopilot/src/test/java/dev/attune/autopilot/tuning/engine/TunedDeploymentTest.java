@@ -183,7 +183,8 @@ class TunedDeploymentTest {
 
     @Test
     void declaredValueChanges_tuningGoesOnAndReturnsToIt() {
-        deploy(REPOSITORY.replace("256", "300"));
+        assertThat(deploy(REPOSITORY.replace("256", "300")).delivery().warning())
+                .isEqualTo("Policy queue had tuned queue.size to 150, and starts again from the new value.");
         assertThat(fixture.value()).isEqualTo("300");
 
         fixture.steps(host, 12);
@@ -224,6 +225,19 @@ class TunedDeploymentTest {
 
         assertThat(rollBack(1).release().text().toUtf8()).isEqualTo(REPOSITORY);
         assertThat(nextRefusal()).isNotEqualTo("PINNED");
+    }
+
+    @Test
+    void keyIsSet_writerIsToldHowToResumeTheTuning() {
+        PublishResult result = fixture.files
+                .publisher()
+                .set(TuningFixture.ANA, TuningFixture.FILE, "queue.size", "200", WriteOptions.because(""));
+        assertThat(result.delivery().warning()).contains("for an hour", "attune tune unpin prod/orders queue.size");
+
+        fixture.holds.unpin(TuningFixture.ANA, "prod", "orders", "queue.size");
+        fixture.steps(host, 6);
+
+        assertThat(fixture.value()).isEqualTo("150");
     }
 
     @Test

@@ -199,6 +199,10 @@ final class TuningFixture implements AutoCloseable {
             store.offer("orders", new Sample.Gauge(SeriesId.of(metric, instance), millis.get(), value), millis.get());
         }
 
+        void offer(Sample sample) {
+            if (!silent) store.offer("orders", sample, sample.atMillis());
+        }
+
         private void measure() {
             if (silent) return;
             levels.forEach((metric, value) -> {

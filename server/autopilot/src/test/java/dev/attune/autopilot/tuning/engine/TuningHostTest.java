@@ -663,6 +663,25 @@ class TuningHostTest {
         assertThat(bed.value()).isEqualTo("small");
     }
 
+    @Test
+    void aChangeDuringTheRolloutOfAnotherKey_survivesItsAbort() {
+        bed.put(TuningFixture.FILE, "other: 1\nqueue:\n  size: 256\n");
+        policy(TuningFixture.POLICY);
+        List<String> fleet = List.of("i0", "i1");
+        bed.settle(fleet);
+        bed.fleet(fleet, () -> bed.settle(fleet));
+        long rollout = startRollout(TuningFixture.FILE, "other", "2");
+        bed.signals.level("heap", 0.9);
+        bed.steps(host, 6);
+        assertThat(bed.rollouts.record("prod", rollout).phase()).isEqualTo(Phase.STAGE);
+
+        bed.services.rollouts().command("prod", rollout, new RolloutControl(RolloutControl.Kind.ABORT, "ana", ""));
+        bed.steps(host, 1);
+
+        assertThat(bed.read().release().text().toUtf8()).isEqualTo("other: 1\nqueue:\n  size: 128\n");
+        assertThat(bed.holds.pins(TuningFixture.ANA, "prod", "orders")).isEmpty();
+    }
+
     private long startRollout(Coordinate file, String key, String value) {
         Release current = bed.files
                 .reader()

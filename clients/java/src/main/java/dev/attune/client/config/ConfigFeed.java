@@ -382,8 +382,8 @@ final class ConfigFeed extends Stream {
         }
         ConfigSnapshot wouldCome = trial;
         rollouts.queued(frame.directive(), trial);
-        // A proposal can contain a rejected value. If its repair overtook the vote, that value would seem to be new.
-        boolean holdsUpdates = trial != null && (undecided.get() > 0 || rejected != null);
+        // If an update overtook the vote, the validators would see a proposal that reverses that update.
+        boolean holdsUpdates = trial != null && (!voting.isEmpty() || rejected != null);
         if (holdsUpdates) undecided.incrementAndGet();
         decisions.execute(() -> {
             try {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A write has one outcome, whatever happens while it is open, and every kind of writer gets it. */
 final class WriteOutcomeTest extends VotingFixture {
@@ -106,8 +107,11 @@ final class WriteOutcomeTest extends VotingFixture {
                 .contains("0");
     }
 
-    @Test
-    void repairThatOvertakesAQueuedVote_doesNotMakeItRejectTheRepairedValue() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void repairThatOvertakesAQueuedVote_doesNotMakeItRejectTheRepairedValue(boolean startsWithIt) {
+        if (startsWithIt)
+            putAsync("app.properties?strategy=immediate", "size=bad").join();
         CountDownLatch repairAccepted = new CountDownLatch(1);
         CountDownLatch busy = new CountDownLatch(1);
         CompletableFuture<Boolean> repairMayCommit = new CompletableFuture<>();
@@ -139,7 +143,7 @@ final class WriteOutcomeTest extends VotingFixture {
         repairMayCommit.complete(true);
         await().forever().until(() -> other.getString("size", "").equals("2"));
 
-        assertThat(broken.getString("size", "")).as("before the queued votes").isEqualTo("1");
+        assertThat(broken.getString("size", "")).as("before the queued votes").isEqualTo(startsWithIt ? "bad" : "1");
         unblocked.countDown();
         for (var each : List.of(repair, slow, queued))
             assertThat(each.join().statusCode()).as(each.join().body()).isIn(201, 202);

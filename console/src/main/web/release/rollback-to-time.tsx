@@ -40,6 +40,7 @@ interface Props {
 export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
   const [extras, setExtras] = useState<Partial<Record<Extra, boolean>>>(shared ? { shared } : {});
   const [emergency, setEmergency] = useState(false);
+  const [immediate, setImmediate] = useState(false);
   const path = api`envs/${env}/rollback`;
   const scope = { to: time, app, shared: extras.shared, secrets: extras.secrets, deleteNew: extras.new };
   const current = useLive<RollbackPlan>(path, scope, ONCE);
@@ -55,7 +56,9 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
     const query = { ...scope, digest, message };
     const { id } = await (requests
       ? mutate<Change>("POST", `${path}/submit`, { query })
-      : write<Change>("POST", path, { query: { ...query, emergency: urgent } }));
+      : write<Change>("POST", path, {
+          query: { ...query, emergency: urgent, strategy: immediate ? "immediate" : undefined },
+        }));
     go(at.change(env, id));
   };
   return (
@@ -123,6 +126,14 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
         </>
       )}
       <Field name="note" label={t.reason} required={urgent} maxLength={500} />
+      {!requests && (
+        <details>
+          <summary>{t.advanced}</summary>
+          <Checkbox checked={immediate} onChange={() => setImmediate(!immediate)}>
+            {t.skipVote}
+          </Checkbox>
+        </details>
+      )}
     </FormDialog>
   );
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The person on call puts an environment back, and neither a pipeline nor a developer undoes that alone. */
 final class IncidentTest extends SharedNodeFixture {
     /** Returns the option for a time between the writes before and after the call. */
-    private static String markTime() {
+    static String markTime() {
         long next = System.currentTimeMillis() + 1;
         Centre.until("the clock has moved", () -> System.currentTimeMillis() > next);
         return " --to " + Instant.ofEpochMilli(next);

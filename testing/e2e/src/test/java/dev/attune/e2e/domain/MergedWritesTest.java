@@ -75,6 +75,20 @@ final class MergedWritesTest extends VotingFixture {
     }
 
     @Test
+    void rollbackToATime_followsMergedReleases() {
+        start(new Pool());
+        String before = IncidentTest.markTime();
+        ok("set " + file + " size 2");
+        String between = IncidentTest.markTime();
+
+        assertThat(ok("rollback " + environment + before)).contains("attune rollout abort", "attune canary drop");
+        awaitFleet("1 new on", "1 old on");
+        end("advance");
+        ok("rollback " + environment + between);
+        awaitFleet("2 old on", "2 old on");
+    }
+
+    @Test
     void eachInstance_votesOnItsOwnVersion() {
         start(new Pool() {
             @Override

@@ -1053,6 +1053,71 @@ export interface components {
             /** @description Why the rollout would be refused; absent if the guards are ready. */
             problem?: string;
         };
+        HistoryPage: {
+            writes: components["schemas"]["HistoryPageWrite"][];
+            /**
+             * Format: int64
+             * @description The start of the next page; absent on the last page. Other pages can be empty too.
+             */
+            before?: number;
+            /** @description Present if the retention of the audit log has removed a part of the period: the time of its oldest record. */
+            retainedSince?: string;
+            /** @description The imported files whose writes are missing, because the caller may not read them. */
+            unreadable?: string[];
+        };
+        HistoryPageFile: {
+            application: string;
+            cluster: string;
+            file: string;
+            /** @description release, rollback, tuning, delete, canary-set, canary-change, canary-drop, canary-release, or restart of the application */
+            action: string;
+            /** Format: int64 */
+            release?: number;
+            rule?: string;
+            /** @description The changed keys, with secrets masked and long values shortened. Refused values are not stored. Absent if a release is not retained. */
+            keys?: components["schemas"]["DiffResponseKey"][];
+            /**
+             * Format: int32
+             * @description The number of further changed keys.
+             */
+            moreKeys?: number;
+        };
+        HistoryPageWrite: {
+            /** Format: int64 */
+            revision: number;
+            time: string;
+            author: string;
+            message: string;
+            files: components["schemas"]["HistoryPageFile"][];
+            /**
+             * Format: int32
+             * @description The number of further files.
+             */
+            moreFiles?: number;
+            change?: string;
+            approvers?: string[];
+            /** @description Who released the change request, unless that was its author. */
+            releasedBy?: string;
+            /** Format: int64 */
+            rollout?: number;
+            emergency?: boolean;
+            /**
+             * Format: int32
+             * @description The number of tuning steps, if there are several.
+             */
+            steps?: number;
+            /** @description The time of the first of these steps. */
+            since?: string;
+            /** @description released, refused, rolled-back or in-progress; for a restart, completed, failed or in-progress */
+            outcome: string;
+            /** @description When its rollout ended. */
+            ended?: string;
+            reason?: string;
+            /** @description What the instances reported at that time; absent if none was asked. */
+            delivery?: string;
+            /** @description The other applications whose instances got it through an import. */
+            importers?: string[];
+        };
         HistorySettingsRequest: {
             /** Format: int64 */
             keepMinutes?: number;
@@ -1993,6 +2058,8 @@ export interface components {
             rule?: string;
             /** @description True for an emergency release; otherwise absent. */
             emergency?: boolean;
+            /** @description For the outcome aborted: refused or rolled-back, as in the history. Absent if unknown. */
+            result?: string;
             /** Format: int64 */
             release: number;
             kind: string;
@@ -2814,6 +2881,9 @@ export type GroupList = components['schemas']['GroupList'];
 export type GroupListEntry = components['schemas']['GroupListEntry'];
 export type GroupRequest = components['schemas']['GroupRequest'];
 export type GuardReadiness = components['schemas']['GuardReadiness'];
+export type HistoryPage = components['schemas']['HistoryPage'];
+export type HistoryPageFile = components['schemas']['HistoryPageFile'];
+export type HistoryPageWrite = components['schemas']['HistoryPageWrite'];
 export type HistorySettingsRequest = components['schemas']['HistorySettingsRequest'];
 export type HistorySettingsResponse = components['schemas']['HistorySettingsResponse'];
 export type ImpactResponse = components['schemas']['ImpactResponse'];

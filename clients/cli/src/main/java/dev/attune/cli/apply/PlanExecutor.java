@@ -4,6 +4,7 @@ import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Terminal;
 import dev.attune.model.AttuneException;
@@ -46,6 +47,8 @@ public final class PlanExecutor {
         // A rollout that has not committed may still fail, so no later change starts.
         boolean blocked = plan.releasing() > 0;
         int released = 0;
+        // The last change that was released without a rollout, which reports its own keys.
+        String delivered = null;
         try (Progress progress =
                 terminal.progress("releasing files", plan.files().size())) {
             for (ApplyPlan.Step step : plan.changes()) {
@@ -60,6 +63,7 @@ public final class PlanExecutor {
                             retry,
                             step.files().stream().map(PlannedFile::desired).toList(),
                             rollouts.findRequested()));
+                    if (PlanResult.isReleased(change)) delivered = change.id();
                     if (change.releasable()) change = rollouts.start(change);
                     blocked = rollout && !PlanResult.isReleased(change);
                 }
@@ -76,7 +80,9 @@ public final class PlanExecutor {
                             + " files were released before this. Run the command again to continue.",
                     e);
         }
-        source.client().describeDelivery().ifPresent(terminal::say);
+        new KeyStatusReport(source.client())
+                .describeChange(source.environment(), delivered, plan.files().size())
+                .forEach(terminal::say);
         return new PlanResult(changes, updateSource(plan, changes));
     }
 

@@ -19,5 +19,8 @@ public record ReleaseList(
             boolean gray,
             @JsonPropertyDescription("Whether the release ever became current.") @Nullable String outcome,
             @JsonPropertyDescription("The canary rule that serves this release.") @Nullable String rule,
-            @JsonPropertyDescription("True for an emergency release; otherwise absent.") @Nullable Boolean emergency) {}
+            @JsonPropertyDescription("True for an emergency release; otherwise absent.") @Nullable Boolean emergency,
+            @JsonPropertyDescription(
+                            "For the outcome aborted: refused or rolled-back, as in the history. Absent if unknown.")
+                    @Nullable String result) {}
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param change the id of its change request; empty for none
  * @param rollout the rollout that it starts; 0 for none
  * @param awaited whether instances decide its outcome, which a {@link WriteResult} then records
- * @param files null for more than {@link #FILES_MAX}, which the targets of the audit records name
+ * @param files null if they are too many or too large. The targets of the audit records name them too
  */
 public record WriteRecord(
         String environment,
@@ -26,6 +26,10 @@ public record WriteRecord(
         boolean awaited,
         @Nullable List<Edit> files) {
     public static final int FILES_MAX = 100;
+
+    public WriteRecord withoutFiles() {
+        return new WriteRecord(environment, timeMillis, message, change, rollout, awaited, null);
+    }
 
     /** The kind of an edit. The names are stored. */
     public enum Action {

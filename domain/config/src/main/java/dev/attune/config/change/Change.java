@@ -108,6 +108,11 @@ public record Change(
         return parts[1];
     }
 
+    /** Returns the id in the store key of a change. */
+    public static String idOf(Bytes key) {
+        return key.toUtf8().split("/", -1)[2];
+    }
+
     /** Returns the store key of an edit's content. */
     public static Bytes textKey(String environment, String id, int edit) {
         return SystemKeys.of(TEXTS + environment + "/" + id + "/" + edit);

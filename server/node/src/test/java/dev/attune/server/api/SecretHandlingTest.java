@@ -202,7 +202,7 @@ final class SecretHandlingTest extends SharedNodeFixture {
         ok("DELETE", file + "/releases/1", "");
 
         assertThat(callEnvs("GET", file + "?release=1", "").statusCode()).isEqualTo(404);
-        for (String path : List.of(change, file + "/releases", "purge/apps/a/timeline"))
+        for (String path : List.of(change, file + "/releases", "purge/apps/a/timeline", "purge/history"))
             assertThat(ok("GET", path, "")).doesNotContain("hunter2");
         assertThat(callEnvs("GET", file + "/diff", "").body()).doesNotContain("hunter2");
     }

@@ -156,7 +156,10 @@ public final class FileJson {
                     history.gray().contains(each.release()),
                     outcome == null ? null : outcome.state().word(),
                     history.rules().get(each.release()),
-                    history.emergencies().contains(each.release()) ? true : null));
+                    history.emergencies().contains(each.release()) ? true : null,
+                    outcome == null || outcome.state() != ReleaseOutcome.State.ABORTED || outcome.result() == null
+                            ? null
+                            : outcome.result().word()));
         }
         return new ReleaseList(
                 history.revision(), positiveOrNull(history.current()), releases, positiveOrNull(history.before()));

@@ -91,6 +91,18 @@ public final class FileService {
                 .formatOf(file.file());
     }
 
+    /** Returns the names of an application's files that other applications may import, and that the caller may see. */
+    public Set<String> listPublic(Principal caller, String environment, String application) {
+        caller.require(Permission.KNOWN);
+        Set<String> names = new HashSet<>();
+        reads.each(FileSettings.all(environment, application), Integer.MAX_VALUE, ReadLevel.LINEARIZABLE, each -> {
+            Coordinate file = FileSettings.file(each.key());
+            if (caller.rights().allows(Verb.READ, file)
+                    && FileSettings.decode(each.value()).shared()) names.add(file.file());
+        });
+        return names;
+    }
+
     /** Returns the current release. Fails with {@code NOT_FOUND}. */
     public FileView read(Principal caller, Coordinate file, ReadLevel level) {
         caller.require(file, Verb.READ);

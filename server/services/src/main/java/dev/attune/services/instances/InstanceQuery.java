@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * A query that each node evaluates over its own instances, so that only the result crosses the network. Queries and results travel as JSON
@@ -102,6 +104,14 @@ public sealed interface InstanceQuery<R> {
         public KeyUsage evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
             Set<String> keys = new HashSet<>();
             instances.stream().map(InstanceRecord::readKeys).distinct().forEach(keys::addAll);
+            // A key that is read only at startup can be missing from the read keys.
+            instances.stream()
+                    .flatMap(each -> each.states().values().stream())
+                    .flatMap(each -> Stream.ofNullable(each.keys()))
+                    .distinct()
+                    .flatMap(report -> report.all().stream())
+                    .filter(each -> each.effect() == KeyStatus.Effect.RESTART_REQUIRED)
+                    .forEach(each -> keys.add(each.key()));
             return new KeyUsage(
                     (int) instances.stream()
                             .filter(each -> !each.readKeys().isEmpty())

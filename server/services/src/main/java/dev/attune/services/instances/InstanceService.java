@@ -15,12 +15,12 @@ import dev.attune.services.files.FileView;
 import dev.attune.services.instances.InstanceDirectory.Selection;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -103,26 +103,39 @@ public final class InstanceService {
         public record Key(Coordinate file, String key) {}
     }
 
-    /** Returns the keys of an application's current files that no connected instance has read. */
+    /** Returns the keys of an application's current files that no connected instance has read, also through imports. */
     public FleetView<Unused> unused(Principal caller, String environment, String application) {
         caller.require(List.of(Verb.READ), environment, application, "");
-        FleetView<List<InstanceQuery.KeyUsage>> usage =
-                query(Selection.of(environment, application), new InstanceQuery.ReadKeys(), Stream::toList);
-        int reporting = usage.value().stream()
-                .mapToInt(InstanceQuery.KeyUsage::instances)
-                .sum();
-        Set<String> read = new HashSet<>();
-        usage.value().forEach(each -> read.addAll(each.keys()));
+        FileListing listing = files.list(caller, environment, application, ReadLevel.LINEARIZABLE);
+        Set<String> publicNames = files.listPublic(caller, environment, application);
+        List<Coordinate> shared = listing.files().stream()
+                .map(FileListing.Entry::file)
+                .filter(each -> publicNames.contains(each.file()))
+                .toList();
+        FleetView<InstanceQuery.KeyUsage> own = readUsage(Selection.of(environment, application));
+        FleetView<InstanceQuery.KeyUsage> usage =
+                shared.isEmpty() ? own : readUsage(Selection.of(environment, "").onlyAffectedBy(shared));
         List<Unused.Key> unused = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
-        FileListing listing = files.list(caller, environment, application, ReadLevel.LINEARIZABLE);
         for (FileListing.Entry each : listing.files()) {
+            Set<String> read = (publicNames.contains(each.file().file()) ? usage : own)
+                    .value()
+                    .keys();
             FileView view = files.read(caller, each.file(), each.pointer().stable(), ReadLevel.LINEARIZABLE);
             for (String key : view.keys(each.file().file()).orElse(Map.of()).keySet())
                 if (!read.contains(key) && !Imports.isImport(key))
                     unused.add(countUnused(new Unused.Key(each.file(), key), bytes));
         }
-        return usage.map(parts -> new Unused(reporting, unused));
+        return usage.map(all -> new Unused(Math.max(all.instances(), own.value().instances()), unused));
+    }
+
+    private FleetView<InstanceQuery.KeyUsage> readUsage(Selection selection) {
+        return query(selection, new InstanceQuery.ReadKeys(), Stream::toList)
+                .map(parts -> new InstanceQuery.KeyUsage(
+                        parts.stream()
+                                .mapToInt(InstanceQuery.KeyUsage::instances)
+                                .sum(),
+                        parts.stream().flatMap(each -> each.keys().stream()).collect(Collectors.toSet())));
     }
 
     private static Unused.Key countUnused(Unused.Key unused, AtomicLong bytes) {

@@ -1,5 +1,6 @@
 package dev.attune.services.outcomes;
 
+import dev.attune.config.audit.WriteResult;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -9,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param timeMillis when it became current, or else when it was written; epoch milliseconds
  * @param replaced the release that was current just before that time; 0 for none
  * @param deletion the deletion of the file before the next release was written; null if there was none
+ * @param result the outcome of its rollout; null if none is retained
  */
-public record ReleaseOutcome(State state, long timeMillis, long replaced, @Nullable Deletion deletion) {
+public record ReleaseOutcome(
+        State state,
+        long timeMillis,
+        long replaced,
+        @Nullable Deletion deletion,
+        WriteResult.@Nullable Outcome result) {
     /**
      * The deletion of a file. Creating the file again overwrites the time and the author of a direct deletion.
      *

@@ -108,7 +108,10 @@ public final class ReleaseOutcomes {
                 state,
                 activations.getOrDefault(release.number, release.timeMillis),
                 before,
-                findDeletion(release, state));
+                findDeletion(release, state),
+                delivery == null
+                        ? null
+                        : WriteResults.toOutcome(delivery.rollout().phase()));
     }
 
     private static State stateOf(RolloutRecord rollout) {

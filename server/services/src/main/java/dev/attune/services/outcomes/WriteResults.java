@@ -4,6 +4,7 @@ import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
@@ -32,19 +33,13 @@ public final class WriteResults {
 
     /** Returns the result of a rollout in its present phase. */
     public static WriteResult of(RolloutRecord rollout, FleetTally reports) {
-        Outcome outcome =
-                switch (rollout.phase()) {
-                    case COMMITTED -> Outcome.RELEASED;
-                    case ABORTED -> Outcome.REFUSED;
-                    case ROLLED_BACK -> Outcome.ROLLED_BACK;
-                    default -> Outcome.IN_PROGRESS;
-                };
+        Outcome outcome = toOutcome(rollout.phase());
         return new WriteResult(
                 outcome,
                 rollout.times().phaseMillis(),
                 rollout.number(),
                 rollout.reason(),
-                outcome == Outcome.RELEASED ? describe(reports) : "",
+                outcome == Outcome.RELEASED && !rollout.plan().onlyRestarts() ? describe(reports) : "",
                 listApplications(reports));
     }
 
@@ -63,6 +58,15 @@ public final class WriteResults {
                 return Optional.of(of(RolloutRecordCodec.decodeRecord(put.value()), NO_REPORTS)
                         .store(revision));
         return Optional.empty();
+    }
+
+    static Outcome toOutcome(Phase phase) {
+        return switch (phase) {
+            case COMMITTED -> Outcome.RELEASED;
+            case ABORTING, ABORTED -> Outcome.REFUSED;
+            case ROLLING_BACK, ROLLED_BACK -> Outcome.ROLLED_BACK;
+            default -> Outcome.IN_PROGRESS;
+        };
     }
 
     private static String describe(FleetTally reports) {

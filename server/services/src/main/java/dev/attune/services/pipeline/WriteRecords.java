@@ -4,6 +4,7 @@ import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
+import dev.attune.config.change.Change;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Documents;
 import dev.attune.config.record.Excerpts;
@@ -30,6 +31,9 @@ public final class WriteRecords {
     private static final int MESSAGE_LENGTH_MAX = 300;
     private static final int REFUSED_KEYS_MAX = 10;
     private static final int KEY_LENGTH_MAX = 200;
+    // Dozens of records are appended to the chain in one transaction.
+    private static final int BYTES_MAX = 24 << 10;
+    private static final KeyRange CHANGES = Change.all();
     private static final KeyRange AUDIT_RECORDS = AuditRecord.waiting();
 
     private WriteRecords() {}
@@ -42,7 +46,7 @@ public final class WriteRecords {
                 operations,
                 describe(
                         write.plan(),
-                        "",
+                        findChange(operations),
                         rollout == null ? 0 : rollout.number(),
                         write.committer() != null,
                         listEdits(plan, write.writes(), (file, edit) -> edit)));
@@ -102,16 +106,15 @@ public final class WriteRecords {
                 .orElse(operations);
     }
 
-    /** Uses the last audit record, because the writer's own follow those of a rollout that it ends. */
     private static List<Operation> attach(List<Operation> operations, WriteRecord write) {
         for (int i = operations.size() - 1; i >= 0; i--) {
             if (!(operations.get(i) instanceof Operation.Put put) || !AUDIT_RECORDS.contains(put.key())) continue;
             List<Operation> all = new ArrayList<>(operations);
-            all.set(
-                    i,
-                    Operation.Put.of(
-                            put.key(),
-                            AuditRecord.decode(put.value()).withWrite(write).encode()));
+            AuditRecord record = AuditRecord.decode(put.value());
+            Bytes extended = record.withWrite(write).encode();
+            if (extended.size() - put.value().size() > BYTES_MAX)
+                extended = record.withWrite(write.withoutFiles()).encode();
+            all.set(i, Operation.Put.of(put.key(), extended));
             return all;
         }
         return operations;
@@ -127,6 +130,13 @@ public final class WriteRecords {
                 rollout,
                 awaited,
                 edits);
+    }
+
+    /** Returns the id of the first change request that the operations store; empty for none. */
+    private static String findChange(List<Operation> operations) {
+        for (Operation each : operations)
+            if (each instanceof Operation.Put put && CHANGES.contains(put.key())) return Change.idOf(put.key());
+        return "";
     }
 
     private static String shorten(String message) {

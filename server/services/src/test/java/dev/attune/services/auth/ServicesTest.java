@@ -328,6 +328,8 @@ final class ServicesTest {
                 .rotate(by, "prod", "orders", WHY));
         matrix.row("FileService.nextFormat/2", Set.of(Verb.READ), by -> files.reader()
                 .nextFormat(by, FILE));
+        matrix.row("FileService.listPublic/3", Permission.KNOWN, by -> files.reader()
+                .listPublic(by, "prod", "orders"));
         matrix.row("FileService.read/3", Set.of(Verb.READ), by -> files.reader().read(by, FILE, NOW));
         matrix.row("FileService.read/4", Set.of(Verb.READ), by -> files.reader().read(by, FILE, 1, NOW));
         matrix.row(

@@ -101,11 +101,14 @@ final class EditComparison {
     /** A value that becomes a secret is masked on both sides, because it may be the same. */
     private static DiffResponse.Key show(KeyDiff.Entry entry) {
         boolean secret = entry.after() != null && entry.after().contains(SecretSyntax.ENCRYPTED_START);
-        KeyDiff.Entry shown = entry.mapValues(value -> secret && !value.contains(SecretSyntax.ENCRYPTED_START)
-                ? SecretSyntax.MASK
-                : Excerpts.truncate(Secrets.mask(value), TEXT_LENGTH_MAX));
+        KeyDiff.Entry shown = entry.mapValues(
+                value -> secret && !value.contains(SecretSyntax.ENCRYPTED_START) ? SecretSyntax.MASK : mask(value));
         return new DiffResponse.Key(
                 Excerpts.truncate(shown.key(), TEXT_LENGTH_MAX), shown.before(), shown.after(), shown.profile());
+    }
+
+    private static String mask(String value) {
+        return SecretSyntax.hasUnset(value) ? "(not set)" : Excerpts.truncate(Secrets.mask(value), TEXT_LENGTH_MAX);
     }
 
     private Optional<List<KeyDiff.Entry>> compare(Edit edit) {

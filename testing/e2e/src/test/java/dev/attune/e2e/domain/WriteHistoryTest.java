@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.cluster.InProcessCli;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +36,7 @@ final class WriteHistoryTest extends VotingFixture {
                         "orders/app.properties release 3",
                         "size: 1 -> 2",
                         "applied on 1 of 1 instances");
+        assertThat(ok("history " + file)).contains("rolled-back").doesNotContain("aborted");
         ok("audit verify");
     }
 
@@ -115,6 +118,9 @@ final class WriteHistoryTest extends VotingFixture {
     void reader_seesOnlyItsFiles_andNoSecret() throws Exception {
         importSharedFile();
         ok("set " + file + " password hunter2 --secret");
+        connect("i1", new Pool())
+                .guard(change -> change.newValue("password").map(value -> "cannot log in with " + value));
+        exits(1, "set " + file + " password hunter2b --secret");
         ok("token create team --role scoped --grant " + environment + "/orders/*:read --to team.token");
         var team = new InProcessCli(
                 directory,
@@ -122,11 +128,47 @@ final class WriteHistoryTest extends VotingFixture {
                 Files.readString(directory.resolve("team.token")).strip());
 
         assertThat(ok(team, "history " + environment))
-                .contains("password: (none) -> ")
+                .contains("password: (none) -> ", "cannot log in")
                 .doesNotContain("hunter2", "sealed", "spare");
         assertThat(ok(team, "history " + environment + "/orders"))
                 .contains("you may not read them: common/pool.properties")
                 .doesNotContain("spare");
+    }
+
+    @Test
+    void keyThatAnImporterReads_isNotUnused() {
+        importSharedFile();
+        assertThat(connect("i1", new Pool()).getString("size", "")).isEqualTo("3");
+
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(ok("application unused " + environment + "/common"))
+                        .contains("spare")
+                        .doesNotContain("size"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "apply ENV/orders source",
+                "promote ENV-source ENV",
+                "change release ENV ID",
+                "release ENV --set orders/app.properties:LINE --wait"
+            })
+    void everyWayToWrite_endsWithTheKeyStatuses(String command) {
+        connect("i1", new Pool()).getString("size", "");
+        AtomicInteger sizes = new AtomicInteger(1);
+
+        // On a busy machine, a command can stop waiting before the statuses arrive.
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            String line = "size=" + sizes.incrementAndGet();
+            write("source/app.properties", line);
+            put(environment + "-source/orders/app.properties", line);
+            ok("change create " + environment + " --submit --set orders/app.properties:" + line);
+            String id = changes(environment, "APPROVED").get(0);
+
+            assertThat(ok(command.replace("ENV", environment).replace("ID", id).replace("LINE", line)))
+                    .contains(" on 1 of 1 instances: size");
+        });
     }
 
     private String importSharedFile() {

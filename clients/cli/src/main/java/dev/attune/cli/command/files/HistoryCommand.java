@@ -137,6 +137,7 @@ public final class HistoryCommand extends BaseCommand {
         if (current != null && entry.info().release() == current) return "current";
         if (entry.rule() != null) return "canary " + entry.rule();
         if ("released".equals(entry.outcome())) return "";
+        if (entry.result() != null) return entry.result();
         return entry.gray() ? "canary (ended)" : Objects.requireNonNullElse(entry.outcome(), "");
     }
 }

@@ -12,6 +12,7 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.DryRunVotes;
+import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ChangeEdits;
@@ -354,7 +355,9 @@ public final class ChangeCommands {
                 ApiResponse<ChangeInfo> change = client.call(ApiRequest.of("POST", release), ChangeInfo.class);
                 // The response may be older than the end of the delivery.
                 print(context, client.delivery().isPresent() ? client.get(path, ChangeInfo.class) : change);
-                client.describeDelivery().ifPresent(context.terminal()::say);
+                new KeyStatusReport(client)
+                        .describeChange(environment, id, change.body().edits().size())
+                        .forEach(context.terminal()::say);
                 return 0;
             }
             var started = client.call(

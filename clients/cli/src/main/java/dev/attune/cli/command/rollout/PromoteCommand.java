@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ComparisonText;
 import dev.attune.cli.command.support.CreatesNames;
@@ -96,8 +97,14 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
         if (number != null && rollout.waits())
             return new RolloutView(context, RolloutCommands.path(pair.to()).resolve(number), false).follow(client);
         context.answer(response, result -> describeOutcome(pair.to(), result));
-        client.describeDelivery().ifPresent(context.terminal()::say);
-        if (response.body().outcome().equals("released"))
+        boolean released = response.body().outcome().equals("released");
+        new KeyStatusReport(client)
+                .describeChange(
+                        pair.to(),
+                        released ? response.body().change() : null,
+                        response.body().files().size())
+                .forEach(context.terminal()::say);
+        if (released)
             for (PromoteResponse.File each : response.body().files())
                 if (each.keys().stream().anyMatch(ComparedKey::secret))
                     ExposedReleaseOffer.print(

@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
+import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.output.ApiResponse;
@@ -59,6 +60,10 @@ final class RolloutView {
                 show(response);
                 if (!progress.ended()) continue;
                 if (context.json() && !lines) context.terminal().print(CliJson.pretty(response.json()));
+                if (!context.json() && !lines && progress.phase().equals("COMMITTED"))
+                    new KeyStatusReport(client)
+                            .describeRollout(response.body().info())
+                            .forEach(context.terminal()::say);
                 return exitCode(progress.phase());
             } catch (AttuneException e) {
                 // The cluster is briefly unavailable during a leader election, but the rollout continues.

@@ -1,0 +1,108 @@
+package dev.attune.cli.api;
+
+import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.instances.OutcomeResponse;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.cli.output.KeyEffectText;
+import dev.attune.model.AttuneException;
+import dev.attune.model.config.Coordinate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and formats the effect that a write's keys have on the instances, in the same way for every command that writes. Not thread-safe. */
+public final class KeyStatusReport {
+    private static final long REPORT_TIMEOUT_MILLIS = 2_000;
+    // After a vote, only the reports that are in flight are missing.
+    private static final long AFTER_VOTE_MILLIS = 500;
+    private static final long PAUSE_MILLIS = 100;
+    // Each file takes a query of all nodes.
+    private static final int FILES_MAX = 20;
+
+    private final ApiClient client;
+    private final long endNanos;
+
+    /** Creates the report for the client's last write. */
+    public KeyStatusReport(ApiClient client) {
+        this.client = client;
+        this.endNanos = System.nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(
+                        client.delivery().isPresent() ? AFTER_VOTE_MILLIS : REPORT_TIMEOUT_MILLIS);
+    }
+
+    /** Returns how many instances applied a released change, and the statuses of its keys. */
+    public List<String> describeChange(String environment, @Nullable String id, int files) throws InterruptedException {
+        List<String> lines = new ArrayList<>(client.describeDelivery().stream().toList());
+        boolean withoutVoters = !lines.isEmpty() && client.delivery().isEmpty();
+        if (id == null || files > FILES_MAX || withoutVoters) return lines;
+        Map<Coordinate, Long> releases = new LinkedHashMap<>();
+        for (ChangeInfo.Edit each : find(ApiPath.environment(environment).resolve("changes", id), ChangeInfo.class)
+                .map(ChangeInfo::edits)
+                .orElse(List.of()))
+            if (each.release() != null && each.release() != each.base())
+                releases.put(
+                        new Coordinate(environment, each.application(), each.cluster(), each.file()), each.release());
+        lines.addAll(describeReleases(releases));
+        return lines;
+    }
+
+    /** Returns the statuses of the keys of a rollout that has committed. */
+    public List<String> describeRollout(RolloutInfo rollout) throws InterruptedException {
+        if (rollout.targets() == 0 || rollout.plan().files().size() > FILES_MAX) return List.of();
+        Map<Coordinate, Long> releases = new LinkedHashMap<>();
+        for (RolloutInfo.Move each : rollout.plan().files())
+            if (each.after() != each.before())
+                releases.put(
+                        new Coordinate(rollout.environment(), each.application(), each.cluster(), each.file()),
+                        each.after());
+        return describeReleases(releases);
+    }
+
+    private List<String> describeReleases(Map<Coordinate, Long> releases) throws InterruptedException {
+        List<String> lines = new ArrayList<>();
+        for (var each : releases.entrySet()) {
+            if (each.getValue() == 0) continue;
+            for (String line : describeEffects(awaitOutcome(each.getKey(), each.getValue())))
+                lines.add(releases.size() == 1 ? line : each.getKey() + ": " + line);
+        }
+        return lines;
+    }
+
+    /** Returns one line for each effect, with the keys that have it. */
+    public static List<String> describeEffects(OutcomeResponse outcome) {
+        Map<String, List<String>> groups = new LinkedHashMap<>();
+        for (var each : outcome.keys()) {
+            String heading = KeyEffectText.describe(each.effect()) + " on " + each.instances() + " of "
+                    + outcome.instances() + " instances";
+            groups.computeIfAbsent(heading, none -> new ArrayList<>()).add(KeyEffectText.keyWithDetail(each));
+        }
+        return groups.entrySet().stream()
+                .map(each -> each.getKey() + ": " + KeyEffectText.join(each.getValue()))
+                .toList();
+    }
+
+    /** Polls the outcome of a release until all instances have applied or rejected it, or the timeout has passed. */
+    public OutcomeResponse awaitOutcome(Coordinate file, long release) throws InterruptedException {
+        ApiPath path = ApiPath.file(file).resolve("outcome").query("release", release);
+        while (true) {
+            OutcomeResponse outcome = find(path, OutcomeResponse.class)
+                    .orElseGet(() -> new OutcomeResponse(release, 0, 0, 0, List.of(), 0, List.of(), null, null));
+            int open = outcome.instances() - outcome.applied() - outcome.rejected();
+            if (open <= 0 || System.nanoTime() - endNanos >= 0) return outcome;
+            Thread.sleep(PAUSE_MILLIS);
+        }
+    }
+
+    private <T extends Record> Optional<T> find(ApiPath path, Class<T> type) {
+        try {
+            return Optional.of(client.get(path, type).body());
+        } catch (AttuneException e) {
+            // The write has succeeded. The node may be older, or the token may not read its outcome.
+            return Optional.empty();
+        }
+    }
+}

@@ -6,6 +6,7 @@ const KINDS: Record<string, string[] | undefined> = {
   changes: ["change", "file"],
   compare: ["file"],
   files: ["file"],
+  history: ["file", "rollout"],
   instances: ["instances"],
   rollouts: ["rollout"],
   settings: ["settings"],

@@ -100,7 +100,7 @@ export const at = {
   start: path`start`,
   section: (
     env: string,
-    name: "flags" | "changes" | "rollouts" | "instances" | "notifications" | "settings",
+    name: "flags" | "changes" | "rollouts" | "timeline" | "instances" | "notifications" | "settings",
     query: Query = {},
   ) => withQuery(path`envs/${env}/${name}`, query),
 };

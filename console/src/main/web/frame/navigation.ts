@@ -27,6 +27,7 @@ export function listNavigation(env: string, estate: Estate | undefined): { name?
     {
       name: t.delivery,
       links: [
+        { icon: "history", name: t.timeline, to: at.section(env, "timeline") },
         { icon: "changes", name: t.changes, to: at.section(env, "changes"), pending: estate?.changes },
         { icon: "rollouts", name: t.rollouts, to: at.section(env, "rollouts"), pending: estate?.rollouts },
         { icon: "tuned", name: t.tuning, to: at.policies(env), pending: estate?.policies },

@@ -24,8 +24,8 @@ import { PolicyPage } from "./policies/policy";
 import { RolloutPage, RolloutsPage } from "./rollout/rollout";
 import { SearchPage } from "./search";
 import { StartPage } from "./start";
-import { ApplicationTimelinePage } from "./timeline/application";
 import { KeyTimelinePage } from "./timeline/timeline";
+import { TimelinePage } from "./timeline/writes";
 
 /** Returns the page of an address. `env` is the selected environment. */
 export function pageAt({ path, query }: Here, env: string) {
@@ -88,6 +88,8 @@ function environmentPage(env: string, [section = "", name, ...rest]: string[], q
       );
     case "policies":
       return <PoliciesPage env={env} />;
+    case "timeline":
+      return <TimelinePage env={env} query={query} />;
     case "instances":
       return (
         <Page title={t.instances}>
@@ -132,7 +134,7 @@ function applicationPage(
       return file && key ? (
         <KeyTimelinePage file={toFile(file)} name={key} query={query} />
       ) : (
-        <ApplicationTimelinePage env={env} app={app} query={query} />
+        <TimelinePage env={env} app={app} query={query} />
       );
     }
   }

@@ -23,9 +23,10 @@ import { Notice, Pill } from "../../ui/status";
 import { Ago, fully } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
+import { ReleaseEffects } from "../file/key-facts";
 import { editedContent } from "./edits";
 import { ChangeActions } from "./actions";
-import { changeStatus, changeTitle } from "./changes";
+import { changeStatus, changeTitle, wasRolledBack } from "./changes";
 import { Comments } from "./comments";
 
 /** A change request: its diffs, the instances that it affects, and its approvals. */
@@ -51,7 +52,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
       crumbs={[{ name: t.changes, to: at.section(env, "changes") }, { name: id }]}
       status={
         change &&
-        (outdated.size > 0 ? (
+        (outdated.size > 0 && !wasRolledBack(change) ? (
           <Pill tone="warning" label={t.outdated} hint={[...outdated].join(", ")} />
         ) : (
           <Pill {...changeStatus(change)} />
@@ -88,7 +89,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
               .map((line) => (
                 <Notice tone="active">{line}</Notice>
               ))}
-            {open && outdated.size === 0 && <VoteNotice env={env} id={id} digest={digest} />}
+            {open && outdated.size === 0 && !wasRolledBack(change!) && <VoteNotice env={env} id={id} digest={digest} />}
             {due && <Notice tone="active">{t.due(fully(new Date(due)))}</Notice>}
             <div class="fields">
               <Stat label={t.author} value={author}>
@@ -207,6 +208,7 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
     >
       {outdated && <Notice tone="warning">{t.outdatedChange}</Notice>}
       <UnreachableNotices of={impact} />
+      {!open && edit.release !== edit.base && <ReleaseEffects file={file} release={edit.release ?? 0} />}
       {edit.delete && <DeletionNotice />}
       {/* A file without keys, such as an encrypted certificate, has no list of keys that could say this. */}
       {!keys?.length &&

@@ -23,9 +23,16 @@ const TONES: Record<Change["state"], Tone> = {
   REJECTED: "failed",
 };
 
+/** Returns whether the last release of an approved request was rolled back. */
+export function wasRolledBack({ state, note = "" }: Pick<Change, "state" | "note">): boolean {
+  return state === "APPROVED" && /^[^:]*rolled back/.test(note);
+}
+
 export function changeStatus({ state, due, note, outdated }: Change): Status {
+  if (wasRolledBack({ state, note })) return { tone: "reverted", label: t.writeOutcomes["rolled-back"] };
   if (outdated) return { tone: "warning", label: t.outdated };
   // The note of an approved request says why its release has failed.
+  if (state === "APPROVED" && note?.startsWith("refused")) return { tone: "failed", label: t.writeOutcomes.refused };
   if (state === "APPROVED" && note) return { tone: "failed", label: t.notReleased };
   return { tone: TONES[state], label: due ? t.scheduled : t.changeStates[state] };
 }

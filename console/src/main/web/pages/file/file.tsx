@@ -24,6 +24,7 @@ import { CompareButton } from "../compare/compare";
 import { CanaryRules } from "./canary";
 import { FileContent } from "./content";
 import { FileHistory } from "./history";
+import { Importers, useImporters } from "./importers";
 import { FileSettingsForm } from "./settings";
 import type { FileSource } from "../../api/generated";
 
@@ -34,6 +35,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
   const current = useCurrentVersion(file);
   const release = current.value?.release ?? 0;
   const instances = useCounts(env, app, file).value;
+  const importers = useImporters(file);
   const canary = useLive<{ rules: CanaryRule[] }>(release ? `${filePath(file)}/gray` : undefined, { cluster });
   const rules = canary.value?.rules ?? [];
   const overlays = useFiles(env, app).value?.files.filter((other) => other.file === file.file) ?? [];
@@ -42,7 +44,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
   const tabs = [
     { id: "content", name: t.content },
     { id: "releases", name: t.history },
-    { id: "instances", name: t.instances, count: instances?.count },
+    { id: "instances", name: t.instances, count: instances && instances.count + importers.length },
     { id: "gray", name: t.canaryRules, count: rules.length },
     { id: "overlays", name: t.overlays, count: overlays.filter((other) => other.cluster !== "default").length },
     { id: "settings", name: t.settings },
@@ -80,7 +82,10 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
         <Shown of={current}>{(version) => <FileContent file={file} current={version} query={query} />}</Shown>
       )}
       {tab === "releases" && <FileHistory file={file} query={query} />}
-      {tab === "instances" && <Instances env={env} app={app} file={file} query={query} />}
+      {tab === "instances" && importers.length > 0 && <Importers env={env} importers={importers} />}
+      {tab === "instances" && (importers.length === 0 || instances?.count !== 0) && (
+        <Instances env={env} app={app} file={file} query={query} />
+      )}
       {tab === "gray" && (
         <Shown<unknown> of={release ? canary : current}>
           {() => <CanaryRules file={file} stable={release} rules={rules} />}

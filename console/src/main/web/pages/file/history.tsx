@@ -2,12 +2,13 @@ import { useState } from "preact/hooks";
 import { filePath, readVersion } from "../../api/files";
 import { useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
-import type { Coordinate, ListedRelease, Outcome, Releases } from "../../api/types";
+import type { Coordinate, ListedRelease, Releases } from "../../api/types";
 import { ReleaseDiff } from "../../components/difference";
 import { at, setQuery } from "../../components/here";
 import { downloadContent } from "../../components/transfer";
 import { RollbackDialog, type Move } from "../../release/rollback-dialog";
 import { displayText } from "../../text/marks";
+import { WriteOutcomePill } from "../../release/write-table";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { Dialog, openDialog } from "../../ui/dialog";
@@ -15,7 +16,7 @@ import { Select } from "../../ui/fields";
 import { Shown } from "../../ui/shown";
 import { Pill } from "../../ui/status";
 import { Pager, Table } from "../../ui/table";
-import { Ago } from "../../ui/time";
+import { Time } from "../../ui/time";
 import { t } from "../../i18n/words";
 
 const PAGE = 50;
@@ -50,11 +51,7 @@ export function FileHistory({ file, query }: { file: Coordinate; query: URLSearc
                     cell: (row) => (
                       <>
                         <strong>r{row.release}</strong>{" "}
-                        {row.release === current ? (
-                          <Pill tone="done" label={t.current} />
-                        ) : (
-                          <OutcomePill outcome={row.outcome} />
-                        )}
+                        {row.release === current ? <Pill tone="done" label={t.current} /> : <OutcomePill {...row} />}
                       </>
                     ),
                   },
@@ -73,7 +70,7 @@ export function FileHistory({ file, query }: { file: Coordinate; query: URLSearc
                     kind: "soft",
                     cell: ({ author, time }) => (
                       <>
-                        {author}, <Ago at={time} />
+                        {author}, <Time at={time} />
                       </>
                     ),
                   },
@@ -89,8 +86,9 @@ export function FileHistory({ file, query }: { file: Coordinate; query: URLSearc
   );
 }
 
-export function OutcomePill({ outcome = "released" }: { outcome: Outcome | undefined }) {
+function OutcomePill({ outcome = "released", result }: ListedRelease) {
   if (outcome === "released") return null;
+  if (result) return <WriteOutcomePill outcome={result} />;
   return <Pill tone={outcome === "aborted" ? "failed" : "active"} label={t.outcomes[outcome]} />;
 }
 

@@ -9,6 +9,7 @@ import { Pill } from "../../ui/status";
 import { Ago } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
+import { useImporters } from "./importers";
 import type { KeyRow } from "./key-row";
 
 interface ReleaseOutcome {
@@ -21,19 +22,48 @@ interface ReleaseOutcome {
 /** What the instances and the history say about the keys of a file. */
 interface KeyFacts {
   outcome: ReleaseOutcome | undefined;
+  importers: number;
   unread: Set<string>;
   lastChanges: Map<string, ApplicationEvent>;
+}
+
+function useOutcome(file: Coordinate, release: number): ReleaseOutcome | undefined {
+  return useLive<ReleaseOutcome>(release ? `${filePath(file)}/outcome` : undefined, { cluster: file.cluster, release })
+    .value;
+}
+
+/** The statuses of the keys that a release changed, while instances run it. */
+export function ReleaseEffects({ file, release }: { file: Coordinate; release: number }) {
+  const keys = useOutcome(file, release)?.keys ?? [];
+  if (keys.length === 0) return null;
+  return (
+    <div class="statuses padded">
+      {keys.map((status) => (
+        <div>
+          <EffectPill status={status} /> <code>{status.key}</code>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function EffectPill({ status: { effect, instances, detail } }: { status: ReleaseOutcome["keys"][number] }) {
+  return (
+    <Pill tone={EFFECT_TONES[effect]} hint={localize(detail)} label={t.effectOn(t.keyEffect[effect], instances)} />
+  );
 }
 
 export function useKeyFacts(file: Coordinate, release: number): KeyFacts {
   const application = api`envs/${file.environment}/apps/${file.application}`;
   const isHere = (other: { file?: string; cluster?: string }) =>
     other.file === file.file && other.cluster === file.cluster;
-  const outcome = useLive<ReleaseOutcome>(release ? `${filePath(file)}/outcome` : undefined, {
-    cluster: file.cluster,
-    release,
-  }).value;
-  const unused = useLive<UnusedKeys>(outcome?.instances ? `${application}/unused-keys` : undefined, {}, 30).value;
+  const outcome = useOutcome(file, release);
+  const importers = useImporters(file).length;
+  const unused = useLive<UnusedKeys>(
+    outcome?.instances || importers ? `${application}/unused-keys` : undefined,
+    {},
+    30,
+  ).value;
   const unread = useMemo(
     () => new Set(unused?.instances ? unused.keys.filter(isHere).map(({ key }) => key) : []),
     [unused],
@@ -50,31 +80,27 @@ export function useKeyFacts(file: Coordinate, release: number): KeyFacts {
     },
     ONCE,
   ).value;
-  return { outcome, unread, lastChanges: lastChanges ?? new Map<string, ApplicationEvent>() };
+  return { outcome, importers, unread, lastChanges: lastChanges ?? new Map<string, ApplicationEvent>() };
 }
 
 /** Says "live" only if instances reported it. Otherwise it says no more than that the release was delivered. */
-export function KeyEffects({ row, facts: { outcome, unread } }: { row: KeyRow; facts: KeyFacts }) {
+export function KeyEffects({ row, facts: { outcome, importers, unread } }: { row: KeyRow; facts: KeyFacts }) {
   if (row.change) return <Pill tone="idle" label={t.notReleased} />;
   if (row.shadowed) return <small>{t.shadowed}</small>;
   if (!outcome || row.profile) return null;
-  if (outcome.instances === 0) return <small>{t.noInstancesShort}</small>;
+  if (outcome.instances + importers === 0) return <small>{t.noInstancesShort}</small>;
   const reports = [...outcome.keys, ...(outcome.earlierKeys ?? [])].filter(({ key }) => key === row.key);
   // After a rollback only the canaries report the key, although every instance uses its value.
   if (reports.some(({ effect, instances }) => effect !== "live" || instances >= outcome.applied))
     return (
       <div class="row">
-        {reports.map(({ effect, instances, detail }) => (
-          <Pill
-            tone={EFFECT_TONES[effect]}
-            hint={localize(detail)}
-            label={t.effectOn(t.keyEffect[effect], instances)}
-          />
+        {reports.map((status) => (
+          <EffectPill status={status} />
         ))}
       </div>
     );
   if (unread.has(row.key)) return <Pill tone="idle" label={t.neverRead} />;
-  return <small>{t.deliveredTo(outcome.applied)}</small>;
+  return <small>{outcome.instances > 0 ? t.deliveredTo(outcome.applied) : t.importingInstances(importers)}</small>;
 }
 
 export function LastChange({ file, name, facts }: { file: Coordinate; name: string; facts: KeyFacts }) {

@@ -30,6 +30,7 @@ import { changeStatus, changeTitle } from "../changes/changes";
 import { useFlagRequests } from "./requests";
 import { FlagsByEnvironment } from "./environments";
 import { EvaluateDialog } from "./evaluate";
+import { FlagHistoryDialog, LastFlagChange, useFlagWrites } from "./history";
 import {
   FLAG_FILE,
   editDescription,
@@ -113,6 +114,7 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
   const released = useMemo(() => parseFlags(editing.draft.base.text), [editing.draft.base.text]);
   const blocked = checkPermission(file, "edit");
   const requests = useFlagRequests(file);
+  const writes = useFlagWrites(file, current.release);
   if (!flags) return <Notice tone="warning">{t.notFlagFile}</Notice>;
   const changed = listChangedFlags(released, flags);
 
@@ -207,6 +209,11 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
               ),
             },
             {
+              title: t.lastChange,
+              kind: "narrow soft",
+              cell: ([name]) => <LastFlagChange name={name} writes={writes} />,
+            },
+            {
               kind: "actions",
               cell: ([name, flag]) => (
                 <>
@@ -216,6 +223,12 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
                     onClick={() =>
                       openDialog(<EvaluateDialog name={name} flag={flag} text={text} isDraft={editing.changed} />)
                     }
+                  />
+                  <Button
+                    iconOnly
+                    icon="history"
+                    label={t.historyOf(name)}
+                    onClick={() => openDialog(<FlagHistoryDialog file={file} name={name} />)}
                   />
                   <Button
                     iconOnly

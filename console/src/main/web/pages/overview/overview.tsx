@@ -3,11 +3,9 @@ import { checkPermission } from "../../api/rights";
 import { FreezeNotice, useEnvironmentNames } from "../../components/environment";
 import { at } from "../../components/here";
 import { NewFileDialog } from "../../components/new-file";
-import { RolloutTable } from "../../components/rollouts";
 import { exportPath } from "../../transfer/archive";
 import { CloneDialog, ImportDialog } from "../../transfer/import";
 import { Button } from "../../ui/button";
-import { Card } from "../../ui/card";
 import { openDialog } from "../../ui/dialog";
 import { Menu } from "../../ui/menu";
 import { Page } from "../../ui/page";
@@ -15,6 +13,7 @@ import { Shown } from "../../ui/shown";
 import { Notice } from "../../ui/status";
 import { t } from "../../i18n/words";
 import { StartPage } from "../start";
+import { RecentWrites } from "../timeline/writes";
 import { Attention } from "./attention";
 import { useInventory } from "./inventory";
 import { ApplicationMatrix } from "./matrix";
@@ -38,11 +37,7 @@ export function OverviewPage({ env }: { env: string }) {
             )}
             <Attention estate={now} inventory={inventory.value ?? []} />
             <ApplicationMatrix env={env} environments={environments} inventory={inventory} portion={12} />
-            {now.latest.length > 0 && (
-              <Card title={t.recentRollouts}>
-                <RolloutTable rollouts={now.latest} />
-              </Card>
-            )}
+            <RecentWrites env={env} environments={environments} />
           </>
         )}
       </Shown>

@@ -67,7 +67,12 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
             <div class="columns">
               <div class="stack">{!now.restart?.pendingOnly && <MoveCards moves={listMoves(now)} />}</div>
               <div class="stack">
-                <Shown of={fleet}>{({ notAsked }) => <Fleet instances={instances} notAsked={notAsked.length} />}</Shown>
+                {/* A write that was rolled back at once has stored no instances. */}
+                {(now.strategy !== "checked" || now.targets > 0) && (
+                  <Shown of={fleet}>
+                    {({ notAsked }) => <Fleet instances={instances} notAsked={notAsked.length} />}
+                  </Shown>
+                )}
                 <Events rollout={now} instances={instances} />
               </div>
             </div>

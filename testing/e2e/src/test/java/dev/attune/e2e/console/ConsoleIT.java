@@ -112,9 +112,45 @@ class ConsoleIT extends ConsoleFixture {
     }
 
     @Test
+    void changeOfASharedFile_isInTheTimelineOfItsImporter() throws Exception {
+        server.put("sharing", "common", "cache.properties", "cache.host=one\n");
+        api("PUT", "envs/sharing/apps/common/files/cache.properties/settings", "{\"public\": true}");
+        server.put("sharing", "cart", "cart.properties", "attune.import=common/cache.properties\n");
+        try (Config cart = server.config("cart-1", "sharing", "cart")) {
+            awaitValue(cart, "cache.host", "one");
+            server.put("sharing", "common", "cache.properties", "cache.host=two\n");
+            browser.sees("sharing / common / cache.properties r2 cache.host one two");
+
+            browser.turnTo("envs/sharing/apps/cart/timeline");
+            browser.sees("Released test common / cache.properties r2 cache.host one two imported by cart");
+            browser.turnTo("envs/sharing/apps/common/files/cache.properties?tab=instances");
+            browser.sees("Imported by 1 instance");
+        }
+    }
+
+    @Test
+    void flag_hasItsOwnHistory() {
+        String flag =
+                "{\"state\": \"ENABLED\", \"variants\": {\"on\": true, \"off\": false}, \"defaultVariant\": \"%s\"}";
+        for (String variant : List.of("on", "off"))
+            server.put(
+                    "sharing",
+                    "cart",
+                    "flags.json",
+                    "{\"flags\": {\"gift\": %1$s, \"other\": %1$s}}".formatted(flag.formatted(variant)));
+        browser.turnTo("envs/sharing/flags?app=cart");
+        browser.sees(" ago");
+
+        browser.click("History of gift");
+
+        browser.sees("flags.gift.defaultVariant on off");
+        assertThat(browser.text()).doesNotContain("flags.other");
+    }
+
+    @Test
     void theReleaseBefore_comesBack() throws Exception {
         String rollout = rollOut("immediate", "20");
-        browser.sees(rollout + " Completed");
+        awaitOutcome(rollout, "Released");
         browser.click(rollout);
         browser.click("Roll back");
         browser.sees("pool.size 20 12");
@@ -172,7 +208,7 @@ class ConsoleIT extends ConsoleFixture {
     @Test
     void whoRefused_saysWhy() throws Exception {
         String rollout = rollOut("atomic", "31");
-        browser.sees(rollout + " Aborted");
+        awaitOutcome(rollout, "Refused");
         browser.click(rollout);
 
         browser.sees("orders-1 pool.size: 31 (expected: <= 30)");
@@ -182,9 +218,9 @@ class ConsoleIT extends ConsoleFixture {
         browser.click("Edit and try again");
         browser.sees("12 31 Not released");
         browser.click("History");
-        browser.sees("Aborted, never current");
+        browser.sees("Refused");
         assertThat(browser.page().locator("tbody tr").first().innerText())
-                .contains("Aborted")
+                .contains("Refused")
                 .doesNotContain("Roll back");
     }
 
@@ -246,7 +282,7 @@ class ConsoleIT extends ConsoleFixture {
     @Test
     void whoChangedAValue_isShownWithItsKey() throws Exception {
         api(createPublisher("deploy-bot"), "PUT", "envs/prod/apps/orders/files/application.yaml/keys/pool.size", "14");
-        browser.sees(rollOut("atomic", "64") + " Aborted");
+        awaitOutcome(rollOut("atomic", "64"), "Refused");
         browser.press("Control+k");
         find("prod pool.size");
         browser.sees("pool.size: 14");
@@ -284,7 +320,7 @@ class ConsoleIT extends ConsoleFixture {
     @Test
     void pagesAndRollouts_areFoundByTheirNames() throws Exception {
         String rollout = rollOut("immediate", "22");
-        browser.sees(rollout + " Completed");
+        awaitOutcome(rollout, "Released");
         browser.press("Control+k");
         find(rollout.substring("prod · ".length()));
         browser.holds("document.querySelector('#hits')?.innerText.includes('%s')".formatted(rollout));
@@ -453,5 +489,12 @@ class ConsoleIT extends ConsoleFixture {
                  "files": [{"application": "orders", "file": "application.yaml", "set": {"pool.size": "%s"}}]}"""
                         .formatted(strategy, size);
         return "prod · Rollout " + api("POST", "envs/prod/rollouts", body).path("number");
+    }
+
+    /** Waits until the overview lists the write of a rollout with an outcome. */
+    private void awaitOutcome(String rollout, String outcome) {
+        browser.holds(
+                "[...document.querySelectorAll('.writes tr')].some(({innerText: row}) => row.includes('%s') && row.includes('%s'))"
+                        .formatted(rollout, outcome));
     }
 }

@@ -38,6 +38,7 @@ class ManualPicturesIT {
             "envs/prod/flags",
             "envs/prod/flags?tab=environments",
             "compare?left=staging/orders&right=prod/orders",
+            "envs/prod/timeline",
             "envs/prod/changes",
             "envs/prod/rollouts",
             "envs/prod/policies",

@@ -1,0 +1,147 @@
+import { fileLabel, locate } from "../api/files";
+import type { HistoryPageFile } from "../api/generated";
+import type { History, Write } from "../api/history";
+import { checkPermission } from "../api/rights";
+import { at } from "../components/here";
+import { ValueChange } from "../components/values";
+import { Button } from "../ui/button";
+import { openDialog } from "../ui/dialog";
+import { Notice, Pill, type Tone } from "../ui/status";
+import { Table } from "../ui/table";
+import { Time, clock, fully } from "../ui/time";
+import { localize } from "../i18n/server";
+import { t, translate } from "../i18n/words";
+import { RollbackToTimeDialog } from "./rollback-to-time";
+
+/** Further changed keys are only counted. */
+const KEYS_MAX = 5;
+
+const TONES: Record<string, Tone> = {
+  released: "done",
+  completed: "done",
+  "in-progress": "active",
+  refused: "failed",
+  failed: "failed",
+  "rolled-back": "reverted",
+};
+
+interface Props {
+  writes: Write[];
+  /** The application that a rollback covers; the whole environment if absent. */
+  app?: string;
+  /** Whether the writes are of several environments. */
+  mixed?: boolean;
+  withoutRollback?: boolean;
+}
+
+/** Writes with their times, authors, changed keys and outcomes. */
+export function WriteTable({ writes, app, mixed, withoutRollback }: Props) {
+  return (
+    <div class="writes">
+      <Table
+        dense
+        rows={writes}
+        rowKey={({ revision, time }) => revision || time}
+        empty={t.nothingThen}
+        columns={[
+          { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
+          { title: t.status, kind: "narrow", cell: ({ outcome }) => <WriteOutcomePill outcome={outcome} /> },
+          { title: t.details, kind: "text", cell: (write) => <WriteDetails write={write} mixed={mixed} /> },
+          {
+            title: t.author,
+            kind: "soft",
+            cell: ({ author, approvers, releasedBy }) => (
+              <>
+                {author}
+                {approvers && <small class="block">{t.approvedBy(approvers.join(", "))}</small>}
+                {releasedBy && <small class="block">{t.releasedBy(releasedBy)}</small>}
+              </>
+            ),
+          },
+          {
+            kind: "actions",
+            cell: ({ environment, time, since = time }) =>
+              !withoutRollback && (
+                <Button
+                  label={t.rollBackToBefore}
+                  blocked={checkPermission({ environment, application: app }, "rollback")}
+                  onClick={() => openDialog(<RollbackToTimeDialog env={environment} app={app} time={since} />)}
+                />
+              ),
+          },
+        ]}
+      />
+    </div>
+  );
+}
+
+export function WriteOutcomePill({ outcome }: { outcome: string }) {
+  return <Pill tone={TONES[outcome] ?? "idle"} label={translate(t.writeOutcomes, outcome)} />;
+}
+
+/** Says which writes a history cannot show. */
+export function HistoryGaps({ of }: { of: History | undefined }) {
+  return (
+    <>
+      {of?.retainedSince && <Notice tone="warning">{t.historyRetainedSince(fully(new Date(of.retainedSince)))}</Notice>}
+      {of?.unreadable && <Notice tone="warning">{t.unreadableImports(of.unreadable.join(", "))}</Notice>}
+    </>
+  );
+}
+
+function WriteDetails({ write, mixed }: { write: Write; mixed?: boolean }) {
+  const { environment, message, files, moreFiles, rollout, change, steps, since, importers, delivery, reason } = write;
+  return (
+    <>
+      {write.emergency && <Pill tone="warning" label={t.emergencyRelease} />}{" "}
+      {files[0]?.action === "tuning" ? localize(message) : message.split("\n", 1)[0]}
+      {files.map((file) => (
+        <FileEdit environment={environment} edit={file} mixed={mixed} />
+      ))}
+      {moreFiles && <small class="block">{t.andMore(moreFiles)}</small>}
+      {reason && <small class="block">{localize(reason)}</small>}
+      <small class="origin">
+        {steps && since && <span>{t.repeated(steps, clock(new Date(since)))}</span>}
+        {importers && <span>{t.importedBy(importers.join(", "))}</span>}
+        {delivery && <span>{localize(delivery)}</span>}
+        {change && <a href={at.change(environment, change)}>{t.change}</a>}
+        {rollout && (
+          <a href={at.rollout(environment, rollout)}>
+            {mixed && `${environment} · `}
+            {t.rollout(rollout)}
+          </a>
+        )}
+      </small>
+    </>
+  );
+}
+
+function FileEdit({ environment, edit, mixed }: { environment: string; edit: HistoryPageFile; mixed?: boolean }) {
+  const { action, release, rule, keys, moreKeys = 0 } = edit;
+  const file = locate(environment, edit);
+  const prefix = mixed ? `${environment} / ` : "";
+  const more = (keys?.length ?? 0) + moreKeys - KEYS_MAX;
+  return (
+    <div>
+      {action === "restart" ? (
+        <a href={at.application(environment, file.application)}>{prefix + file.application}</a>
+      ) : (
+        <a href={at.file(file, { tab: "releases", to: release })}>
+          {prefix + fileLabel(file)} {release && `r${release}`}
+        </a>
+      )}{" "}
+      {action !== "release" && (
+        <Pill tone={action === "tuning" ? "tuned" : "idle"} label={translate(t.writeActions, action)} />
+      )}{" "}
+      {rule}
+      {keys?.slice(0, KEYS_MAX).map(({ key, profile, before, after }) => (
+        <div>
+          <code>{key}</code> {profile && <span class="count">{profile}</span>}{" "}
+          <ValueChange before={before} after={after} />
+        </div>
+      ))}
+      {more > 0 && <small class="block">{t.andMore(more)}</small>}
+      {!keys && <small class="block">{t.keysNotKnown}</small>}
+    </div>
+  );
+}

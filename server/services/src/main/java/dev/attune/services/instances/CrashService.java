@@ -18,12 +18,15 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Lists the crashes that still need attention. Thread-safe; blocks. */
 public final class CrashService {
     private static final Duration SHOWN_WITH_INSTANCES = Duration.ofHours(1);
     private static final Duration SHOWN_WITHOUT_INSTANCES = Duration.ofHours(24);
+    private static final int RELEASES_MAX = 20;
 
     private final KeyspaceClient store;
     private final Clock clock;
@@ -62,9 +65,13 @@ public final class CrashService {
                 .stream()
                 .anyMatch(each -> InstanceSummary.decode(each.value()).instances() > 0))
             return current == report.current() && age < SHOWN_WITH_INSTANCES.toMillis();
-        return store.one(FileKeys.release(file, current), ReadLevel.STALE)
-                .filter(each -> StoredRelease.decode(each).release().kind() != ReleaseKind.ROLLBACK)
-                .isPresent();
+        Set<ReleaseKind> later = EnumSet.noneOf(ReleaseKind.class);
+        store.each(
+                FileKeys.releases(file, report.current() + 1, Long.MAX_VALUE),
+                RELEASES_MAX,
+                ReadLevel.STALE,
+                each -> later.add(StoredRelease.decode(each).release().kind()));
+        return current > 0 && !later.contains(ReleaseKind.ROLLBACK);
     }
 
     private static CrashInfo toInfo(CrashReport report) {

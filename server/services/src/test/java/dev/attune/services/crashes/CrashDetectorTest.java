@@ -127,6 +127,8 @@ final class CrashDetectorTest {
         files.rollback(ADMIN, SHARED, 1, WHY);
         fleet.forEach(Connection::lose);
         assertThat(pass(60)).isEmpty();
+        files.set(ADMIN, SHARED, "other", "1", WHY);
+        assertThat(pass(60)).isEmpty();
     }
 
     @ParameterizedTest

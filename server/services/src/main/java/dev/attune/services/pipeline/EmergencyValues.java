@@ -43,6 +43,8 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
     private static final String FOLDER = "emergency/";
     // Beyond this, the content is protected as a whole.
     private static final int KEYS_MAX = 100;
+    // The records must not make a large rollback exceed the size of a transaction.
+    private static final int ROLLBACK_KEYS_MAX = 5_000;
     private static final int REASON_LENGTH_MAX = 200;
     private static final int NAMED_MAX = 5;
 
@@ -98,7 +100,8 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
     }
 
     /** Returns the write that records the values of an emergency release or a rollback; empty for any other edit. */
-    static Optional<Operation> planRecord(Plan.PlannedEdit planned, ReleaseMetadata metadata) {
+    static Optional<Operation> planRecord(Plan.PlannedEdit planned, Batch batch) {
+        ReleaseMetadata metadata = batch.metadata();
         FileEdit edit = planned.resolved().edit();
         boolean releasesCanary = edit instanceof FileEdit.ReleaseCanary;
         boolean emergency = metadata.has(Exemption.EMERGENCY);
@@ -116,6 +119,7 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
                         : planned.resolved().bytes());
         List<String> changed = findChangedKeys(file, before, after);
         if (changed.isEmpty()) return Optional.empty();
+        if (!emergency && changed.size() * batch.edits().size() > ROLLBACK_KEYS_MAX) changed = List.of(file.file());
         String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
         // An earlier value of the same key stays, because the instances may yet refuse this release.
         List<Entry> entries = snapshot.view().get(key(file)).stream()

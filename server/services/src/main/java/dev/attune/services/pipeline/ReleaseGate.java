@@ -330,7 +330,7 @@ public final class ReleaseGate {
             if (metadata().has(Exemption.EMERGENCY) && !operations.isEmpty())
                 operations.addAll(recordEmergency(metadata(), moves));
             if (!operations.isEmpty()) {
-                plan.files().forEach(each -> EmergencyValues.planRecord(each, metadata())
+                plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())
                         .ifPresent(operations::add));
             }
             return new PlannedWrites(moves, List.copyOf(conditions), operations, failures, null);

@@ -336,6 +336,13 @@ final class ProductionControlsTest extends SharedNodeFixture {
             assertThat(writer.run("", "change", "approve", "p", request).text())
                     .contains("APPROVED", "You approved what you wrote");
             assertThat(ok(cli, "env p/shop")).contains("PASSWORD='hunter2'", "unless you add --reveal");
+
+            ok(cli, "cluster level 3");
+            for (String environment : List.of("x", "y"))
+                for (int size = 1; size <= 2; size++)
+                    old.ok("size=" + size + "\n", "put", environment + "/shop/a.properties");
+            ok(cli, "rollback y/shop/a.properties 1");
+            assertThat(ok(cli, "promote x y")).contains("warning: undoes the rollback of size");
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ChangeSubmitter;
 import dev.attune.cli.command.support.EmergencyOption;
@@ -106,7 +107,7 @@ public final class RollbackCommand extends BaseCommand {
         return rollBackFile(FileAddress.parse(address, overlay), Long.parseLong(release.replace("r", "")));
     }
 
-    private int rollBackToTime(String text) throws IOException {
+    private int rollBackToTime(String text) throws IOException, InterruptedException {
         String[] names = address.split("/", -1);
         if (names.length > 2 || List.of(names).contains("") || release != null || overlay != null || force)
             throw new IllegalArgumentException(
@@ -143,7 +144,7 @@ public final class RollbackCommand extends BaseCommand {
     }
 
     private int confirmAndSend(ApiClient client, String environment, ApiPath scope, RollbackPlan plan)
-            throws IOException {
+            throws IOException, InterruptedException {
         String files = plan.files().size() + (plan.files().size() == 1 ? " file" : " files");
         ApiPath path = scope.query("digest", plan.digest()).queryUnlessEmpty("message", message.text());
         if (request.isGiven()) {
@@ -158,12 +159,12 @@ public final class RollbackCommand extends BaseCommand {
             context.terminal().say("Nothing was changed.");
             return 1;
         }
-        context.answer(
-                client.call(
-                        ApiRequest.of("POST", emergency.addTo(path).query("strategy", strategy.word())),
-                        ChangeInfo.class),
-                change -> "rolled back " + files + " as change " + change.id());
-        client.describeDelivery().ifPresent(context.terminal()::say);
+        ApiResponse<ChangeInfo> done = client.call(
+                ApiRequest.of("POST", emergency.addTo(path).query("strategy", strategy.word())), ChangeInfo.class);
+        context.answer(done, change -> "rolled back " + files + " as change " + change.id());
+        new KeyStatusReport(client)
+                .describeChange(environment, done.body().id(), plan.files().size())
+                .forEach(context.terminal()::say);
         return 0;
     }
 

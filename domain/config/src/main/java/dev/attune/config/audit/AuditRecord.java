@@ -50,6 +50,13 @@ public record AuditRecord(
         return KeyRange.prefix(SystemKeys.of(WAITING));
     }
 
+    /** Returns the part of {@link #waiting} from a time on. */
+    public static KeyRange waitingSince(long millis) {
+        return new KeyRange(
+                SystemKeys.of(WAITING + Digits.padded(Math.max(0, millis), 15)),
+                waiting().end());
+    }
+
     /** Returns the store key of this record until it is appended to the chain. */
     public Bytes waitingKey() {
         return SystemKeys.of(WAITING + id);

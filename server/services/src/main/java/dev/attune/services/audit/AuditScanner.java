@@ -21,6 +21,8 @@ public final class AuditScanner {
     private static final int BATCH = 100;
     // A record is dated before its transaction commits, and by the clock of any node.
     private static final long DISORDER_MILLIS = 300_000;
+    // The ids of records have 15 digits for the time.
+    private static final long LATEST_MILLIS = 999_999_999_999_999L;
 
     private final StoreView view;
     private final long beforeRevision;
@@ -49,7 +51,9 @@ public final class AuditScanner {
         this.first = readNumber(AuditLink.Head.removedKey()) + 1;
         long last = readNumber(AuditLink.Head.key());
         this.end = beforeRevision > view.revision() ? last + 1 : findEnd(last + 1);
-        for (KeyValue each : view.range(AuditRecord.waiting()))
+        // Until a compaction, a read of the whole range would pass over every record that has ever waited.
+        for (KeyValue each :
+                view.range(AuditRecord.waitingSince(Math.min(sinceMillis, LATEST_MILLIS) - DISORDER_MILLIS)))
             if (matches(each)) add(each.createRevision(), AuditRecord.decode(each.value()));
     }
 

@@ -5,26 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Digests;
+import dev.attune.model.config.Release;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
-import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.pipeline.Batch;
-import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Lists the last hour of a large environment and of one with a tenth of its files and releases, on in-memory stores. Runs only when it is named. */
@@ -32,7 +36,7 @@ final class HistoryBenchmark {
     private static final Principal ADMIN = new Principal("ada", Optional.of(Role.ADMIN), "t");
     private static final int FILES_PER_APPLICATION = 20;
     private static final int RECENT_WRITES = 100;
-    private static final int ROUNDS = 200;
+    private static final int ROUNDS = 100;
 
     @Test
     void lastHour() {
@@ -62,7 +66,7 @@ final class HistoryBenchmark {
         return millis;
     }
 
-    /** Writes the old releases in batches, each release with its own audit record, and the recent ones one by one. */
+    /** Stores the old releases directly, each with its audit record, and writes the recent ones through the pipeline. */
     private static HistoryService fill(StoreKeyspace keyspace, int files, int releases) {
         KeyspaceClient store = new KeyspaceClient(keyspace);
         WritePipeline pipeline =
@@ -70,15 +74,10 @@ final class HistoryBenchmark {
         Audit yesterday = new Audit(Clock.offset(Clock.systemUTC(), Duration.ofDays(-1)));
         AuditTrail trail = new AuditTrail(store, yesterday);
         for (int from = 0; from < releases - RECENT_WRITES; from += FILES_PER_APPLICATION) {
-            List<FileEdit> edits = IntStream.range(from, from + FILES_PER_APPLICATION)
-                    .mapToObj(i -> edit(i % files, i))
-                    .toList();
-            List<Operation> records = edits.stream()
-                    .map(each -> yesterday.record("ada", each.auditAction(), each.auditTarget(), ""))
-                    .toList();
-            Batch batch = new Batch(edits, writtenAt(yesterday.millis()), Clearance.FULL);
-            new Transactions(store)
-                    .run(view -> pipeline.prepareDelivery(view, batch, null, "").commit(view, List.of(), records));
+            List<Operation> writes = new ArrayList<>();
+            for (int i = from; i < from + FILES_PER_APPLICATION; i++)
+                writes.addAll(planRelease(edit(i % files, i), i / files + 1, yesterday));
+            store.runWithoutListLimit(new Operation.Txn(List.of(), writes, List.of()));
             if (from % 2_000 == 0) trail.seal();
         }
         for (int i = 0; i < RECENT_WRITES; i++)
@@ -88,7 +87,29 @@ final class HistoryBenchmark {
         return new HistoryService(store, pipeline.rolloutIndex());
     }
 
-    private static FileEdit edit(int file, int value) {
+    private static List<Operation> planRelease(FileEdit.Put edit, long number, Audit audit) {
+        String sha256 = Digests.sha256(edit.content());
+        var release = new Release(
+                number,
+                ReleaseKind.NORMAL,
+                "ada",
+                "",
+                audit.millis(),
+                0,
+                number - 1,
+                sha256,
+                Digests.md5(edit.content()),
+                edit.content());
+        return List.of(
+                Operation.Put.of(
+                        FileKeys.release(edit.file(), number), new StoredRelease(release, Map.of(), false).encode()),
+                Operation.Put.of(
+                        FileKeys.pointer(edit.file()),
+                        new Pointer(number, number, sha256, "ada", audit.millis(), 0).encode()),
+                audit.record("ada", edit.auditAction(), edit.auditTarget(), ""));
+    }
+
+    private static FileEdit.Put edit(int file, int value) {
         return new FileEdit.Put(
                 new Coordinate("prod", "app" + file / FILES_PER_APPLICATION, "default", file + ".properties"),
                 ReleaseMetadata.ANY_BASE,

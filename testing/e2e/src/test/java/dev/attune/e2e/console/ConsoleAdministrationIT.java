@@ -221,8 +221,8 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         String file = "envs/guarded/apps/shop/files/a.properties";
         server.put("guarded", "shop", "a.properties", "size=1\npassword={secret}one\n");
         server.put("guarded", "shop", "a.properties", "size=2\npassword={secret}two\n");
-        api("PUT", "envs/guarded/settings", "{\"approvals\": 1}");
         api(createPublisher("colleague"), "POST", file + "/rollback?to=1", "");
+        api("PUT", "envs/guarded/settings", "{\"approvals\": 1}");
         browser.open(file + "?tab=releases");
         browser.click("Roll back");
         browser.sees("somebody else's rollback or emergency release, so it needs approval");

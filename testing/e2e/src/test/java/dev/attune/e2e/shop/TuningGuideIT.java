@@ -110,6 +110,14 @@ final class TuningGuideIT {
         shop.cli().ok("", "change", "submit", "prod", change);
         shop.cli().ok("", "change", "release", "prod", change);
         assertThat(runUpTo(shop, "effective")).contains("change", "tuned by policy pool; declared: 2");
+        String file = "prod/shop/application.yaml";
+        assertThat(shop.cli().run("", "rollback", file, "1").text()).contains(POOL + " stays at");
+        shop.cli().ok("", "set", file, "by", "mistake");
+        String rollback = shop.cli().ok("", "rollback", file, "1", "--submit").split(" ", -1)[1];
+        shop.cli().ok("", "change", "release", "prod", rollback);
+        assertThat(shop.cli().ok("", "application", "effective", "prod/shop"))
+                .contains("tuned by policy pool; declared: 2")
+                .doesNotContain("mistake");
     }
 
     private static void checkWarnings(ShopDeployment shop) throws Exception {

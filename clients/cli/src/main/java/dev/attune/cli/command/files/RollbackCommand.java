@@ -173,7 +173,7 @@ public final class RollbackCommand extends BaseCommand {
         if (request.isGiven()) {
             byte[] content = new FileApi(client).content(file, target).bytes();
             return request.submit(context, file, message, strategy, edits -> {
-                ChangeRequest.Edit edit = edits.replace(file, content);
+                ChangeRequest.Edit edit = edits.put(file, content);
                 return context.enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY) ? edit.asRollback() : edit;
             });
         }

@@ -7,11 +7,11 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -102,7 +102,7 @@ public final class KeyMerge {
         if (!areComparable(base, edited, otherBase) || !areComparable(base, edited, otherEdited)) return false;
         Side one = compare(listValues(base), edited);
         Side other = compare(listValues(otherBase), otherEdited);
-        return one.set.equals(other.set) && Set.copyOf(one.removed).equals(Set.copyOf(other.removed));
+        return one.set.equals(other.set) && new LinkedHashSet<>(one.removed).equals(new LinkedHashSet<>(other.removed));
     }
 
     private static boolean areComparable(Document base, Document one, Document other) {

@@ -285,7 +285,7 @@ public final class FilePlanner {
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 "Rollout " + hold.rollout() + " of " + file.environment() + " is changing " + file
-                        + " (expected: wait until it has ended, or abort it: attune rollout abort "
+                        + " (expected: wait until it has ended, override it with an emergency release, or abort it: attune rollout abort "
                         + file.environment() + " " + hold.rollout() + ")");
     }
 

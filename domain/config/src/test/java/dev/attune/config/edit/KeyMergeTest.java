@@ -3,14 +3,33 @@ package dev.attune.config.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.ParseLimits;
 import dev.attune.model.Bytes;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** In the contents, a semicolon stands for a line end. */
 final class KeyMergeTest {
+    @Test
+    void carry_keepsTheOwnKeysOfTheTarget_andItsListsWhole() {
+        Function<String, Document> yaml = text -> Document.stored("a.yaml", Bytes.utf8(text), ParseLimits.DEFAULT);
+        Document base = yaml.apply("a: 1\nb: 1\ngone: 1\nlist: [1, 2]\n");
+        Document next = yaml.apply("a: 2\nb: 2\nlist: [1, 5]\n");
+        Document target = yaml.apply("a: 9 # trial\nb: 1\ngone: 1\nlist: [7, 2]\n");
+
+        assertThat(KeyMerge.carry(base, next, target).map(Bytes::toUtf8))
+                .contains("a: 9 # trial\nb: 2\nlist: [7, 2]\n");
+        assertThat(KeyMerge.overlaps(base, base, List.of(KeyEdit.set("a", "1")), target))
+                .isTrue();
+        assertThat(KeyMerge.overlaps(base, base, List.of(KeyEdit.set("b", "1")), target))
+                .isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

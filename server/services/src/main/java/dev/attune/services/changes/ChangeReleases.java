@@ -83,7 +83,7 @@ final class ChangeReleases {
     PlannedWrites check(String environment, Change change, List<ChangeService.Text> texts) {
         List<FileEdit> edits =
                 texts.stream().map(each -> toItem(environment, change, each)).toList();
-        return pipeline.prepare(new Batch(edits, draft(change, "check"), Clearance.FULL));
+        return pipeline.checkDraft(new Batch(edits, draft(change, "check"), Clearance.FULL));
     }
 
     private Batch toBatch(StoredChange held, List<Bytes> texts, String who) {

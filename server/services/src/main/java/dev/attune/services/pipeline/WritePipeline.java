@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WritePipeline {
     private static final int SMALL_BATCH_FILES = 40;
+    private static final int NAMED_ROLLOUTS_MAX = 5;
 
     private final KeyspaceClient store;
     private final Transactions transactions;
@@ -227,7 +228,11 @@ public final class WritePipeline {
                 status.revision(),
                 Set.of(),
                 tuned,
-                plan.files().size() > 1 ? status : DeliveryStatus.NONE.at(status.revision()));
+                plan.files().size() > 1
+                        ? status
+                        : DeliveryStatus.NONE
+                                .at(status.revision())
+                                .warn(Optional.of(status.warning()).filter(text -> !text.isEmpty())));
     }
 
     /** Plans a batch and passes it through the gate, for a caller that delivers it with {@link StoreView#commit}. */
@@ -277,8 +282,23 @@ public final class WritePipeline {
                     ? replaced.addAll(merging.rollouts().listQueued(plan.files()))
                             || replaced.addAll(plan.findRunningRollouts())
                     : replaced.addAll(delivery.findWritesInFlight(view, plan));
-            if (!endsMore) return delivery.prepare(view, order);
+            if (!endsMore) return delivery.prepare(view, order).warn(describeEnded(plan.environment(), replaced));
         }
+    }
+
+    private static Optional<String> describeEnded(String environment, Set<Long> rollouts) {
+        return rollouts.stream()
+                .map(each -> "this write ended rollout " + each + " of " + environment)
+                .limit(NAMED_ROLLOUTS_MAX)
+                .reduce((one, other) -> one + "; " + other);
+    }
+
+    /** Works like {@link #prepare}, for writes that are never committed. No lock refuses a draft, whose release may be later or urgent. */
+    public PlannedWrites checkDraft(Batch batch) {
+        return transactions.run(view -> {
+            ReleaseGate.AdmittedPlan plan = admitWithoutWaiting(view, batch);
+            return plan.listLocks().findAny().isPresent() ? plan.toWrites(ReleaseMetadata.WAITING) : plan.toWrites();
+        });
     }
 
     /** Works like {@link #prepare}, but waits for no other write. The writes also end the rollouts that the batch overlaps. */

@@ -132,10 +132,24 @@ final class MergedWritesTest extends VotingFixture {
         ok("set " + file + " size 2 --emergency -m incident");
         awaitFleet("2 new on", "2 old on");
 
-        ok("set " + file + " mode old --emergency -m incident");
+        assertThat(ok("set " + file + " mode old --emergency -m incident")).contains("ended rollout 1");
 
         awaitFleet("2 old on", "2 old on");
         assertThat(exits(9, "rollout watch " + environment + " 1")).contains("replaced it");
+    }
+
+    @Test
+    void emergencyReleaseOfAChange_passesToo() throws Exception {
+        start(new Pool());
+        ok("change create " + environment + " --submit --set orders/app.properties:mode=off");
+        String changes = "/api/v1/envs/" + environment + "/changes";
+        String release = changes + "/"
+                + rest().json("GET", changes, "").at("/changes/0/id").asText() + "/release";
+        assertThat(rest().send("POST", release, "").body()).contains("Rollout 1");
+
+        rest().call("POST", release + "?emergency=true&message=incident", "");
+
+        awaitFleet("1 off on", "1 off on");
     }
 
     @Test

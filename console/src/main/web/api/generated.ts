@@ -420,10 +420,13 @@ export interface components {
             };
         };
         CrashInfo: {
+            environment: string;
             application: string;
-            location: components["schemas"]["FileLocation"];
+            location?: components["schemas"]["FileLocation"];
             /** Format: int64 */
-            release: number;
+            release?: number;
+            /** Format: int32 */
+            releases: number;
             /** @description The time of the release. */
             time: string;
             /** Format: int32 */
@@ -2092,6 +2095,10 @@ export interface components {
             to: string;
             files: components["schemas"]["RollbackPlanFile"][];
             kept: components["schemas"]["RollbackPlanKept"][];
+            /** @description The changed imports that stay, because the caller may not read them. */
+            unreadable: string[];
+            /** @description The rollouts that overlap with the rollback. It ends them, or is refused. */
+            endedRollouts: number[];
             /** @description Identifies the changes, so that the rollback can require them. */
             digest: string;
             /** @description Why it takes an approval or an emergency; absent if it does not. */

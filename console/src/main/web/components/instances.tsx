@@ -117,12 +117,13 @@ export function Instances({ env, app, file, query }: Props) {
       actions={<Filter label={t.filterInstances} value={q} onChange={setQ} />}
     >
       {!app && <UnreachableNotices of={page.value} />}
-      {page.value?.crashes?.map(({ application, location, release, time, died, instances, undo }) => (
+      {page.value?.crashes?.map(({ application, location, release, releases, time, died, instances, undo }) => (
         <Notice key={application} tone="failed">
           <strong>
             {application}: {t.instancesDied(died, instances)}
           </strong>{" "}
-          {t.afterRelease(fileLabel(location), release)} · <Ago at={time} />
+          {t.afterReleases(releases, location ? t.suspectRelease(fileLabel(location), release!) : t.unreadableRelease)}{" "}
+          · <Ago at={time} />
           <code class="block">{undo}</code>
         </Notice>
       ))}

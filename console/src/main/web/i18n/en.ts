@@ -537,7 +537,14 @@ export const en = {
   importedByNamed: (names: string) => `Imported by ${names}`,
   furtherEntries: (count: number) => `and ${count} more`,
   instancesDied: (died: number, all: number) => `${died} of ${all} instances died`,
-  afterRelease: (file: string, release: number) => `after r${release} of ${file}`,
+  afterReleases: (count: number, first: string) =>
+    count > 1 ? `after ${count} releases, starting with ${first}` : `after ${first}`,
+  suspectRelease: (file: string, release: number) => `r${release} of ${file}`,
+  unreadableRelease: "a release of a file that you may not read",
+  rollbackEndsRollout: (rollout: number) =>
+    `Also ends rollout ${rollout}, which overlaps with this rollback. That may need an emergency release.`,
+  rollbackLeavesImports: (files: string) =>
+    `These imports have changed, and stay because you may not read them: ${files}`,
   secretNotSet: "Secret not set",
   valueNotSet: "not set",
   rollbackChangesSecret: (file: string) => `This rollback changes a secret of ${file}.`,

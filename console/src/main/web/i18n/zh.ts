@@ -520,7 +520,12 @@ export const zh: Words = {
   importedByNamed: (names) => `被 ${names} 导入`,
   furtherEntries: (count) => `另有 ${count} 项`,
   instancesDied: (died, all) => `${all} 个实例中有 ${died} 个异常退出`,
-  afterRelease: (file, release) => `发生在 ${file} 的 r${release} 之后`,
+  afterReleases: (count, first) =>
+    count > 1 ? `发生在 ${count} 次发布之后，最早的是 ${first}` : `发生在 ${first} 之后`,
+  suspectRelease: (file, release) => `${file} 的 r${release}`,
+  unreadableRelease: "你无权读取的文件的一次发布",
+  rollbackEndsRollout: (rollout) => `同时会结束与此次回滚重叠的发布单 ${rollout}，可能需要紧急发布。`,
+  rollbackLeavesImports: (files) => `以下导入的文件已变更，但你无权读取，因此不会回滚：${files}`,
   secretNotSet: "密文未设置",
   valueNotSet: "未设置",
   rollbackChangesSecret: (file: string) => `此次回滚会更改 ${file} 的密文。`,

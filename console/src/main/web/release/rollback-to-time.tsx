@@ -45,7 +45,7 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
   const scope = { to: time, app, shared: extras.shared, secrets: extras.secrets, deleteNew: extras.new };
   const current = useLive<RollbackPlan>(path, scope, ONCE);
   const plan = useRetained(current);
-  const { files = [], kept = [], restriction, digest } = plan.value ?? {};
+  const { files = [], kept = [], unreadable = [], endedRollouts = [], restriction, digest } = plan.value ?? {};
   const locations = files.map(({ location }) => location);
   const needsApproval = countApprovals(useEnvironment(env), locations) > 0;
   const urgent = emergency && restriction !== undefined;
@@ -59,7 +59,8 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
       : write<Change>("POST", path, {
           query: { ...query, emergency: urgent, strategy: immediate ? "immediate" : undefined },
         }));
-    go(at.change(env, id));
+    // The history shows the outcome, and how many instances have applied it.
+    go(requests ? at.change(env, id) : app ? at.story(env, app) : at.home);
   };
   return (
     <FormDialog
@@ -77,6 +78,18 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
       onSubmit={(values) => submit(values.text("note"))}
     >
       <p>{t.rollbackSince(fully(new Date(time)))}</p>
+      {restriction && (
+        <>
+          <FreezeNotice env={env} />
+          {requests && <Notice tone="active">{t.rollbackNeedsApproval}</Notice>}
+          <EmergencyField files={locations} needsApproval={needsApproval} checked={emergency} onChange={setEmergency} />
+        </>
+      )}
+      <Field name="note" label={t.reason} required={urgent} maxLength={500} />
+      {endedRollouts.map((rollout) => (
+        <Notice tone="warning">{t.rollbackEndsRollout(rollout)}</Notice>
+      ))}
+      {unreadable.length > 0 && <Notice tone="warning">{t.rollbackLeavesImports(unreadable.join(", "))}</Notice>}
       <Shown of={plan}>
         {() => (
           <>
@@ -118,14 +131,6 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
             </Notice>
           ),
       )}
-      {restriction && (
-        <>
-          <FreezeNotice env={env} />
-          {requests && <Notice tone="active">{t.rollbackNeedsApproval}</Notice>}
-          <EmergencyField files={locations} needsApproval={needsApproval} checked={emergency} onChange={setEmergency} />
-        </>
-      )}
-      <Field name="note" label={t.reason} required={urgent} maxLength={500} />
       {!requests && (
         <details>
           <summary>{t.advanced}</summary>

@@ -43,6 +43,10 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
   );
   const [shownEdits, moreEdits] = usePortion(change?.edits ?? [], 20);
   const required = countApprovals(useEnvironment(env), change?.edits ?? []);
+  const needed =
+    change?.state === "RELEASED" || change?.state === "RELEASING"
+      ? Math.min(required, change.approvers.length)
+      : required;
   // An approval names the content that was on the screen first, not what a refresh has put there since.
   const [reviewed, setReviewed] = useState<string>();
   useLayoutEffect(() => setReviewed(reviewed ?? change?.digest), [change?.digest]);
@@ -95,7 +99,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
               <Stat label={t.author} value={author}>
                 <Ago at={created} />
               </Stat>
-              <Stat label={t.approvals} value={required === 0 ? t.notRequired : t.countOf(approvers.length, required)}>
+              <Stat label={t.approvals} value={needed === 0 ? t.notRequired : t.countOf(approvers.length, needed)}>
                 <span class="row">
                   {approvers.map((name) => (
                     <Pill tone="done" label={name} hint={t.decisionOutcomes.APPROVED} />

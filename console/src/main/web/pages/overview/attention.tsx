@@ -137,21 +137,24 @@ function listPending({ environments, rejections, changes, rollouts, policies }: 
 
 function listFaults({ crashes = [], unsetSecrets = [] }: Estate): Item[] {
   return [
-    ...crashes.map(({ application, location, release, time, died, instances }): Item => ({
+    ...crashes.map(({ environment, application, location, release, releases, time, died, instances }): Item => ({
       status: { tone: "failed", label: t.instancesDied(died, instances) },
-      env: location.environment,
+      env: environment,
       subject: application,
-      detail: t.afterRelease(fileLabel(location), release),
+      detail: t.afterReleases(
+        releases,
+        location ? t.suspectRelease(fileLabel(location), release!) : t.unreadableRelease,
+      ),
       time,
       action: t.rollBack,
-      to: at.application(location.environment, application),
+      to: at.application(environment, application),
       run: () =>
         openDialog(
           <RollbackToTimeDialog
-            env={location.environment}
+            env={environment}
             app={application}
             time={time}
-            shared={location.application !== application}
+            shared={releases > 1 || location?.application !== application}
           />,
         ),
     })),

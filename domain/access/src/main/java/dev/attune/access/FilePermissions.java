@@ -99,6 +99,11 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         return allows(Verb.OBSERVE, environment, application, "");
     }
 
+    /** Returns whether every file of the environment may be read. */
+    public boolean readsAllOf(String environment) {
+        return grants.stream().anyMatch(each -> each.coversAllOf(environment) && each.includes(Verb.READ));
+    }
+
     /** Returns whether anything in the environment may be read. */
     public boolean sees(String environment) {
         return allows(Verb.READ, environment, "", "");

@@ -13,6 +13,10 @@ public record RollbackPlan(
         String to,
         List<File> files,
         List<Kept> kept,
+        @JsonPropertyDescription("The changed imports that stay, because the caller may not read them.")
+                List<String> unreadable,
+        @JsonPropertyDescription("The rollouts that overlap with the rollback. It ends them, or is refused.")
+                List<Long> endedRollouts,
         @JsonPropertyDescription("Identifies the changes, so that the rollback can require them.") String digest,
         @JsonPropertyDescription("Why it takes an approval or an emergency; absent if it does not.") @Nullable String restriction) {
     /** A file that changes. Release 0 means that it does not exist. Secrets are masked. */

@@ -1,13 +1,18 @@
 package dev.attune.api.instances;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.attune.api.files.FileLocation;
+import org.jspecify.annotations.Nullable;
 
-/** A release after which most instances of an application died. */
+/** The earliest of the releases after which most instances of an application died. Its location and number are absent if the caller may not read the file. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record CrashInfo(
+        String environment,
         String application,
-        FileLocation location,
-        long release,
+        @Nullable FileLocation location,
+        @Nullable Long release,
+        int releases,
         @JsonPropertyDescription("The time of the release.") String time,
         int died,
         int instances,

@@ -5,21 +5,26 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.SystemKeys;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The latest release after which most instances of an application died.
+ * The releases after which most instances of an application died.
  *
+ * @param suspect the earliest of them; any of them can be the cause
+ * @param times the time of each write, in epoch milliseconds
  * @param instances the number of instances at the time of the release
  * @param current the current release of the file when this was noticed, which tuning may have made since
  */
-public record CrashReport(String application, Suspect suspect, int died, int instances, long current) {
+public record CrashReport(
+        String application, Suspect suspect, List<Long> times, int died, int instances, long current) {
     private static final String FOLDER = "launch-crash/";
 
     /**
      * A release of one of the application's files, or of a file that it imports.
      *
      * @param timeMillis epoch milliseconds
-     * @param created whether the file did not exist before
+     * @param created whether going back before it deletes a file
      */
     public record Suspect(Coordinate file, long release, long timeMillis, boolean created) {}
 
@@ -31,12 +36,28 @@ public record CrashReport(String application, Suspect suspect, int died, int ins
         return Records.read(stored, CrashReport.class);
     }
 
+    /** Returns this report with the releases of a later one added. */
+    public CrashReport merge(CrashReport later) {
+        return new CrashReport(
+                application,
+                new Suspect(
+                        suspect.file, suspect.release, suspect.timeMillis, suspect.created || later.suspect.created),
+                Stream.concat(times.stream(), later.times.stream()).distinct().toList(),
+                later.died,
+                later.instances,
+                current);
+    }
+
     public String describe() {
+        if (times.size() > 1)
+            return died + " of " + instances + " instances of " + suspect.file.environment() + "/" + application
+                    + " died after " + times.size() + " releases, starting with release " + suspect.release + " of "
+                    + suspect.file;
         return died + " of " + instances + " instances of " + suspect.file.environment() + "/" + application
                 + " died after release " + suspect.release + " of " + suspect.file;
     }
 
-    /** Returns the command that undoes the release, with the application's other files of the same write. */
+    /** Returns the command that puts the application back before the earliest release. */
     public String toUndoCommand() {
         return "attune rollback " + suspect.file.environment() + "/" + application + " --to "
                 + Instant.ofEpochMilli(suspect.timeMillis) + " --shared" + (suspect.created ? " --delete-new" : "");

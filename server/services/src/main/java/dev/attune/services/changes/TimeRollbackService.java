@@ -16,6 +16,7 @@ import dev.attune.model.config.FreeText;
 import dev.attune.model.config.Release;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.imports.UnreadableImports;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
@@ -68,10 +69,17 @@ public final class TimeRollbackService {
                     .filter(edit -> Stream.of(listVerbs(edit))
                             .allMatch(verb -> caller.rights().allows(verb, edit.file())))
                     .toList();
+            Set<Long> ended = pipeline.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
             return new RollbackPlan(
                     ApiValues.time(scope.timeMillis()),
                     planned.diff().files(),
-                    planned.kept(),
+                    planned.kept().stream()
+                            .filter(each -> !each.reason().equals("rollout")
+                                    || !ended.contains(Long.valueOf(each.names().get(0))))
+                            .toList(),
+                    UnreadableImports.list(
+                            view, caller.rights(), scope.environment(), scope.application(), scope.timeMillis()),
+                    List.copyOf(ended),
                     planned.diff().digest(),
                     findRestriction(view, permitted, metadata));
         });

@@ -18,6 +18,7 @@ import dev.attune.services.crashes.LostConnections.Loss;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceQuery;
+import dev.attune.services.instances.OpenCrashes;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -26,6 +27,7 @@ import dev.attune.services.policies.PolicyTexts;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -113,11 +115,17 @@ public final class CrashDetector {
         suspects.forEach((suspect, current) -> {
             CrashTally tally = CrashTally.count(suspect, losses, connected);
             if (tally.isMost())
-                reports.add(
-                        new CrashReport(application.application(), suspect, tally.died(), tally.instances(), current));
+                reports.add(new CrashReport(
+                        application.application(),
+                        suspect,
+                        List.of(suspect.timeMillis()),
+                        tally.died(),
+                        tally.instances(),
+                        current));
         });
-        return reports.stream().max(Comparator.comparingInt(CrashReport::died).thenComparingLong(each -> each.suspect()
-                .timeMillis()));
+        return reports.stream()
+                .sorted(Comparator.comparingLong(each -> each.suspect().timeMillis()))
+                .reduce(CrashReport::merge);
     }
 
     private int countVoters(InstanceScope application) {
@@ -128,7 +136,7 @@ public final class CrashDetector {
                 .sum();
     }
 
-    /** Returns the recent releases that the application reads and no rollback has followed, each with the current release of its file. */
+    /** Returns the recent releases that the application reads and no rollback has undone, each with the current release of its file. */
     private static Map<CrashReport.Suspect, Long> findSuspects(
             StoreView view, InstanceScope application, long sinceMillis) {
         ImportGraph graph = new ImportGraph(view, application.environment());
@@ -139,14 +147,16 @@ public final class CrashDetector {
                     if (pointer.timeMillis() < sinceMillis || pointer.findRollout() != 0 || PolicyTexts.isPolicy(file))
                         return;
                     long number = pointer.stable();
+                    // After a rollback, the digest of the content that it has restored.
+                    String restored = null;
                     for (int i = 0; i < RELEASES_MAX && number > 0; i++) {
                         Release release = graph.readRelease(file, number)
                                 .map(StoredRelease::release)
                                 .orElse(null);
-                        if (release == null
-                                || release.timeMillis() < sinceMillis
-                                || release.kind() == ReleaseKind.ROLLBACK) return;
-                        if (release.kind() != ReleaseKind.TUNING)
+                        if (release == null || release.timeMillis() < sinceMillis) return;
+                        if (restored == null || restored.equals(release.sha256()))
+                            restored = release.kind() == ReleaseKind.ROLLBACK ? release.sha256() : null;
+                        if (restored == null && release.kind() != ReleaseKind.TUNING)
                             suspects.put(
                                     new CrashReport.Suspect(file, number, release.timeMillis(), release.parent() == 0),
                                     pointer.stable());
@@ -157,13 +167,18 @@ public final class CrashDetector {
     }
 
     /** Of several nodes that notice the same crash, only one stores it. */
-    private void report(InstanceScope application, CrashReport report) {
+    private void report(InstanceScope application, CrashReport found) {
         Bytes key = CrashReport.key(application);
         Optional<KeyValue> stored = store.one(key, ReadLevel.LINEARIZABLE);
-        boolean known = stored.filter(
-                        each -> CrashReport.decode(each.value()).suspect().timeMillis()
-                                >= report.suspect().timeMillis())
+        Optional<CrashReport> earlier = stored.map(each -> CrashReport.decode(each.value()));
+        boolean known = earlier.filter(each -> Collections.max(each.times()) >= Collections.max(found.times()))
                 .isPresent();
+        // A release during a crash loop must not replace those that may have started it.
+        CrashReport report = earlier.filter(
+                        each -> each.suspect().timeMillis() <= found.suspect().timeMillis()
+                                && OpenCrashes.isOpen(store, each, clock.millis(), true))
+                .map(each -> each.merge(found))
+                .orElse(found);
         Compare unchanged =
                 Compare.modRevisionIs(key, stored.map(KeyValue::modRevision).orElse(0L));
         if (!known

@@ -279,11 +279,15 @@ public final class WritePipeline {
             if (!order.isUrgent()) return delivery.prepare(view, order);
             delivery.handOverOpenWrite(view, plan);
             boolean endsMore = mode == VersionMerger.Mode.URGENT || plan.isUrgent()
-                    ? replaced.addAll(merging.rollouts().listQueued(plan.files()))
-                            || replaced.addAll(plan.findRunningRollouts())
+                    ? addOverlapping(plan, replaced)
                     : replaced.addAll(delivery.findWritesInFlight(view, plan));
             if (!endsMore) return delivery.prepare(view, order).warn(describeEnded(plan.environment(), replaced));
         }
+    }
+
+    private boolean addOverlapping(ReleaseGate.AdmittedPlan plan, Set<Long> replaced) {
+        return replaced.addAll(merging.rollouts().listQueued(plan.files()))
+                || replaced.addAll(plan.findRunningRollouts());
     }
 
     private static Optional<String> describeEnded(String environment, Set<Long> rollouts) {
@@ -374,6 +378,15 @@ public final class WritePipeline {
     /** Fails unless a batch is valid and passes the gate. Does not wait for other writes. */
     public void requireAdmitted(StoreView view, Batch batch) {
         admitWithoutWaiting(view, batch);
+    }
+
+    /** Returns the rollouts that an urgent release of a batch would end. */
+    public Set<Long> findOverlappingRollouts(StoreView view, Batch batch) {
+        Set<Long> replaced = new TreeSet<>();
+        while (true) {
+            Plan plan = plan(view, batch, replaced, VersionMerger.Mode.URGENT).requireValid();
+            if (!addOverlapping(gate.admit(plan), replaced)) return replaced;
+        }
     }
 
     /** Returns the rollout policy that a valid batch must follow. */

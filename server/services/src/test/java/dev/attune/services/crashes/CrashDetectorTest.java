@@ -2,9 +2,14 @@ package dev.attune.services.crashes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.access.FilePermissions;
+import dev.attune.access.Grant;
 import dev.attune.access.Principal;
+import dev.attune.access.Role;
+import dev.attune.access.Verb;
 import dev.attune.api.files.FileLocation;
 import dev.attune.api.instances.CrashInfo;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -28,6 +33,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -117,9 +123,11 @@ final class CrashDetectorTest {
 
         assertThat(pass(60))
                 .containsExactly(new CrashInfo(
+                        "prod",
                         "orders",
                         new FileLocation("prod", "infra", "default", SHARED.file()),
-                        2,
+                        2L,
+                        1,
                         "2030-01-01T00:00:10Z",
                         3,
                         5,
@@ -140,6 +148,48 @@ final class CrashDetectorTest {
             pass(10);
         }
         assertThat(pass(5)).hasSize(newProcess ? 1 : 0);
+    }
+
+    @Test
+    void severalReleases_areReported_untilTheEarliestIsUndone() {
+        files.set(ADMIN, SHARED, "harmless", "1", WHY);
+        pass(5);
+        fleet.forEach(Connection::lose);
+        assertThat(pass(60)).extracting(CrashInfo::releases).containsExactly(2);
+
+        files.rollback(ADMIN, SHARED, 2, WHY);
+        assertThat(pass(5))
+                .extracting(CrashInfo::undo)
+                .containsExactly("attune rollback prod/orders --to 2030-01-01T00:00:10Z --shared");
+        files.rollback(ADMIN, SHARED, 1, WHY);
+        assertThat(pass(5)).isEmpty();
+    }
+
+    @Test
+    void releaseDuringACrashLoop_isAddedToTheReport() {
+        fleet.forEach(Connection::lose);
+        pass(60);
+        nodes.get(1).forget(new InstanceScope("prod", "orders"), any -> true);
+        fleet = connect("a", 5, true);
+        files.set(ADMIN, new Coordinate("prod", "orders", "default", "a.properties"), "harmless", "1", WHY);
+        fleet.forEach(Connection::lose);
+
+        CrashInfo crash = pass(60).get(0);
+        assertThat(crash.releases()).isEqualTo(2);
+        assertThat(crash.time()).isEqualTo("2030-01-01T00:00:10Z");
+    }
+
+    @Test
+    void callerWhoMayNotReadTheImport_seesTheReportWithoutIt() {
+        fleet.forEach(Connection::lose);
+        pass(60);
+        var own = new FilePermissions(List.of(new Grant("prod", "orders", "*", Set.of(Verb.READ))));
+        var team = new Principal("team", Optional.of(Role.SCOPED), "", 0, own, List.of(), 0, List.of());
+
+        CrashInfo crash = new CrashService(store, clock).list(team, "prod", "").get(0);
+        assertThat(crash.died()).isEqualTo(5);
+        assertThat(crash.location()).isNull();
+        assertThat(crash.release()).isNull();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.change.Change;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.imports.ImportGraph;
+import dev.attune.services.imports.UnreadableImports;
 import dev.attune.services.keyspace.StoreView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -163,12 +164,10 @@ final class HistoryPageBuilder {
                     .toList();
             if (!files.isEmpty()) writes.add(toResponse(row, files));
         }
-        List<String> unreadable = imported.stream()
-                .filter(each -> !permissions.allows(Verb.READ, each))
-                .map(each -> each.application() + "/" + each.file())
-                .distinct()
-                .sorted()
-                .toList();
+        List<String> unreadable = query.file().isEmpty()
+                ? UnreadableImports.list(
+                        view, permissions, query.environment(), query.application(), query.sinceMillis())
+                : List.of();
         return new HistoryPage(
                 writes,
                 ApiValues.positiveOrNull(before),

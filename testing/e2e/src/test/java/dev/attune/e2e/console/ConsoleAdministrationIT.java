@@ -248,6 +248,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         api(colleague, "POST", change + "/release?emergency=true&message=outage", "");
         logIn(createEmergencyToken("second-responder"));
         browser.turnTo(change);
+        browser.sees("Not required");
         browser.click("Roll back");
         browser.sees("so it needs approval");
         browser.click("Emergency release");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.process.ProcessResult;
 import dev.attune.harness.rest.RestClient;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,6 +142,29 @@ final class IncidentTest extends SharedNodeFixture {
         ok("set l/shop/a.properties fix on");
 
         assertThat(rest.send("POST", path + "&digest=" + digest, "").body()).contains("Review it again");
+    }
+
+    @Test
+    void changedImportThatTheCallerMayNotRead_isNamedWithoutItsValues() throws Exception {
+        put("m/infra/cache.properties", "host=old\n");
+        ok("file settings m/infra/cache.properties --public true");
+        put("m/shop/a.properties", "attune.import=infra/cache.properties\n");
+        ok("token create team --role scoped --grant m/shop/*:read --to team.token");
+        var team = new InProcessCli(
+                directory,
+                node.cli().endpoints(),
+                Files.readString(directory.resolve("team.token")).strip());
+        String to = markTime();
+        List<String> commands =
+                List.of("rollback m/shop --shared --dry-run" + to, "history m" + to.replace("--to", "--since"));
+        for (String each : commands) assertThat(ok(team, each)).doesNotContain("infra");
+
+        ok("set m/infra/cache.properties host hidden");
+
+        for (String each : commands)
+            assertThat(ok(team, each))
+                    .contains("infra/cache.properties", "may not read")
+                    .doesNotContain("hidden", "as they were");
     }
 
     @Test

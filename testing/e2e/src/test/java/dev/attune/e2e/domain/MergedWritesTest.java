@@ -139,6 +139,23 @@ final class MergedWritesTest extends VotingFixture {
     }
 
     @Test
+    void rollbackToATime_announcesWhetherItEndsTheRollout() {
+        put(file, "size=1\nmode=older\n");
+        String overlapping = "rollback " + environment + IncidentTest.markTime();
+        ok("set " + file + " mode old");
+        String separate = "rollback " + environment + IncidentTest.markTime();
+        start(new Pool());
+        ok("set " + file + " size 2");
+
+        assertThat(ok(separate + " --emergency -m incident"))
+                .contains("a rollout in progress")
+                .doesNotContain("ends rollout", "ended rollout");
+        assertThat(ok(overlapping + " --emergency -m incident"))
+                .contains("Also ends rollout 1", "ended rollout 1")
+                .doesNotContain("a rollout in progress");
+    }
+
+    @Test
     void emergencyReleaseOfAChange_passesToo() throws Exception {
         start(new Pool());
         ok("change create " + environment + " --submit --set orders/app.properties:mode=off");

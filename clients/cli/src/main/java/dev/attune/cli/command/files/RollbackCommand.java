@@ -131,7 +131,7 @@ public final class RollbackCommand extends BaseCommand {
         if (plan.files().isEmpty()) {
             context.terminal()
                     .say(
-                            plan.kept().isEmpty()
+                            plan.kept().isEmpty() && plan.unreadable().isEmpty()
                                     ? "The files are as they were at that time."
                                     : "Nothing was rolled back.");
             return 0;

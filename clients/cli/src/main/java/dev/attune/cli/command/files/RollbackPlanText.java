@@ -23,7 +23,11 @@ final class RollbackPlanText {
                 lines.add((line.after() == null ? "  - " : "  + ") + line.text().stripTrailing());
             if (file.omitted() > 0) lines.add("  and " + file.omitted() + " more");
         }
-        if (!plan.kept().isEmpty()) lines.add("Not included:");
+        for (long each : plan.endedRollouts())
+            lines.add("Also ends rollout " + each + ", which overlaps with this rollback (may need --emergency)");
+        if (!plan.kept().isEmpty() || !plan.unreadable().isEmpty()) lines.add("Not included:");
+        for (String each : plan.unreadable())
+            lines.add("  " + each + ": an import that has changed, and that you may not read (ask its owner)");
         for (RollbackPlan.Kept each : plan.kept()) lines.add("  " + show(each.location()) + ": " + explain(each));
         return String.join("\n", lines);
     }

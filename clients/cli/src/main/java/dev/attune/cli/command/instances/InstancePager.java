@@ -66,10 +66,17 @@ final class InstancePager {
 
     private static String describe(CrashInfo crash) {
         FileLocation file = crash.location();
-        return crash.died() + " of " + crash.instances() + " instances of " + crash.application()
-                + " died after release " + crash.release() + " of "
-                + FileAddress.show(new Coordinate(file.environment(), file.application(), file.cluster(), file.file()))
-                + ", made at " + TimeFormatter.show(crash.time()) + "\nTo undo it, run: " + crash.undo();
+        String first = file == null
+                ? "a release of a file that you may not read"
+                : "release " + crash.release() + " of "
+                        + FileAddress.show(
+                                new Coordinate(file.environment(), file.application(), file.cluster(), file.file()));
+        boolean several = crash.releases() > 1;
+        return crash.died() + " of " + crash.instances() + " instances of " + crash.application() + " died after "
+                + (several ? crash.releases() + " releases, starting with " : "") + first + ", made at "
+                + TimeFormatter.show(crash.time())
+                + (several ? "\nAny of them can be the cause. To undo all, " : "\nTo undo it, ")
+                + (file == null ? "ask the file's owner to run: " : "run: ") + crash.undo();
     }
 
     private static String describe(StartFailureInfo failure) {

@@ -3,6 +3,7 @@ package dev.attune.config.release;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -13,7 +14,13 @@ import java.util.regex.Pattern;
  * @param followsParent whether it has all changes of the write. Otherwise it keeps its parent, so releasing it to all needs force
  */
 public record MergedCopy(Release source, boolean followsParent, FilePlanner.Content content, TxnAttachments checked) {
-    private static final Pattern NOTE = Pattern.compile(" ?\\(merged with release \\d+\\)$");
+    private static final Pattern NOTE = Pattern.compile(" ?\\(merged with release (\\d{1,18})\\)$");
+
+    /** Returns the release that a copy was merged with; 0 if this is no copy. */
+    public static long findWrite(StoredRelease stored) {
+        Matcher note = NOTE.matcher(stored.release().message());
+        return stored.gray() && note.find() ? Long.parseLong(note.group(1)) : 0;
+    }
 
     /** Returns the release to store. It keeps the author and message of its source. */
     StoredRelease toRelease(RolloutLock write, Pointer origin, long timeMillis) {

@@ -10,6 +10,7 @@ import dev.attune.config.instance.StoredRejection;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayRule;
+import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.FileSettings;
@@ -110,6 +111,19 @@ public final class FileService {
         Pointer pointer = found.pointer.filter(p -> !p.isDeleted()).orElseThrow(() -> FilePlanner.notFound(file));
         StoredRelease stored = stored(file, pointer.stable(), found.revision);
         return new FileView(stored.release(), stored.formatOf(file.file()), pointer, found.revision);
+    }
+
+    /** Returns the number of merged copies of a release. They have the release numbers that follow it. */
+    public int countCopies(Principal caller, Coordinate file, long release) {
+        caller.require(file, Verb.READ);
+        int copies = 0;
+        Found found = pointer(file, ReadLevel.LINEARIZABLE);
+        long later = found.pointer.map(Pointer::latest).orElse(0L) - release;
+        while (copies < later
+                && reads.one(FileKeys.release(file, release + copies + 1), ReadLevel.atLeast(found.revision))
+                        .filter(each -> MergedCopy.findWrite(StoredRelease.decode(each)) == release)
+                        .isPresent()) copies++;
+        return copies;
     }
 
     /** Returns any release of a file, even of a deleted one. Fails with {@code NOT_FOUND}. */

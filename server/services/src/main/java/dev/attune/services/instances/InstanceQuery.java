@@ -80,8 +80,8 @@ public sealed interface InstanceQuery<R> {
         }
     }
 
-    /** Counts the instances that applied or rejected a release. */
-    record Outcome(String file, long release) implements InstanceQuery<ReleaseTally> {
+    /** Counts the instances that applied or rejected a release, or one of the merged copies that follow it. */
+    record Outcome(String file, long release, int copies) implements InstanceQuery<ReleaseTally> {
         @Override
         public Class<ReleaseTally> resultType() {
             return ReleaseTally.class;
@@ -89,7 +89,7 @@ public sealed interface InstanceQuery<R> {
 
         @Override
         public ReleaseTally evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
-            return ReleaseTally.count(instances, file, release);
+            return ReleaseTally.count(instances, file, release, copies);
         }
     }
 

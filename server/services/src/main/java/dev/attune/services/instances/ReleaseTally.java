@@ -35,13 +35,14 @@ public record ReleaseTally(
         earlierKeys = KeyOutcome.sum(Objects.requireNonNullElse(earlierKeys, List.of()));
     }
 
-    static ReleaseTally count(List<InstanceRecord> instances, String file, long release) {
+    static ReleaseTally count(List<InstanceRecord> instances, String file, long release, int copies) {
         int observers = 0;
         Map<InstanceRecord.State, Integer> alike = new LinkedHashMap<>();
         for (InstanceRecord each : instances) {
             InstanceRecord.State state = each.states().get(file);
             if (each.follower()) observers++;
-            else if (state != null && state.release() == release) alike.merge(state, 1, Integer::sum);
+            else if (state != null && state.release() >= release && state.release() <= release + copies)
+                alike.merge(state, 1, Integer::sum);
         }
         ReleaseTally tally = new ReleaseTally(
                 instances.size() - observers, 0, 0, List.of(), List.of(), observers, findEarlierKeys(instances, file));

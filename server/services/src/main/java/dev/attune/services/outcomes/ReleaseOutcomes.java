@@ -162,8 +162,11 @@ public final class ReleaseOutcomes {
     /** Old rollouts are not retained. The next release shows whether an older release stayed current. */
     private State decideByParents(Entry release) {
         if (release.number == pointer.stable() || replaced.contains(release.number)) return State.RELEASED;
-        if (release.gray || pointer.gray().stream().anyMatch(rule -> rule.release() == release.number))
-            return State.GRAY;
+        if (pointer.gray().stream().anyMatch(rule -> rule.release() == release.number)) return State.GRAY;
+        if (release.gray)
+            return pointer.locks().stream().anyMatch(lock -> lock.undo(release.number) != release.number)
+                    ? State.PENDING
+                    : State.GRAY;
         // Copies are stored with their write, so they do not show what became of it.
         long currentAfter = releases.tailMap(release.number, false).values().stream()
                 .filter(each -> !each.gray || each.timeMillis != release.timeMillis)

@@ -6,6 +6,7 @@ import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
+import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
@@ -146,6 +147,13 @@ final class EditValidator {
         StoredRelease target = snapshot.readRelease(back.release());
         Direction direction = history.findDirection(
                 snapshot, target, batch.clearance(), batch.metadata().author());
+        long write = MergedCopy.findWrite(target);
+        if (write != 0 && direction == Direction.FORWARD)
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Release " + back.release()
+                            + " is a copy for a canary rule or a rollout, and was never current (expected: release "
+                            + write + ", which it was merged with)");
         List<Exposure> exposures = new ArrayList<>();
         TxnAttachments checked = checkReturn(snapshot, target, direction != Direction.FORWARD, "", exposures);
         return new PlannedEdit(

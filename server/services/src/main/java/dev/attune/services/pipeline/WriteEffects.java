@@ -83,7 +83,13 @@ public final class WriteEffects {
             // The new release of a canary rule is not meant for the other instances.
             if (snapshot.current() == 0
                     || snapshot.present().gray().stream().anyMatch(rule -> rule.release() == move.after())) continue;
-            finder.find(snapshot, move, byFile, named).forEach(each -> warnings.add(each.describe()));
+            // Only a write of single keys has that option.
+            boolean suggest = !named.isEmpty() && moves.size() == 1;
+            for (MissedVersion each : finder.find(snapshot, move, byFile, named)) {
+                boolean overlay = each.rule().isEmpty();
+                warnings.add(each.describe() + (suggest && overlay ? " To include overlays, use --all-overlays." : ""));
+                if (overlay) suggest = false;
+            }
             for (DeclaredValues.Replacement each :
                     declared.listReplaced(snapshot, move.before(), () -> snapshot.readRelease(move.after())
                             .release()

@@ -241,6 +241,8 @@ final class ServicesTest {
         ChangeRows.addTo(matrix, new TimeRollbackService(reads, files.pipeline(), changes, audit));
         matrix.row("FileService.findRejection/3", Set.of(Verb.READ), by -> files.reader()
                 .findRejection(by, FILE, 1));
+        matrix.row("FileService.countCopies/3", Set.of(Verb.READ), by -> files.reader()
+                .countCopies(by, FILE, 1));
         matrix.row("FileService.summarize/2", Permission.KNOWN, by -> files.reader()
                 .summarize(by, "prod"));
         administration(

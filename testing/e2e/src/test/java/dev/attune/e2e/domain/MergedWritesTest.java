@@ -64,6 +64,33 @@ final class MergedWritesTest extends VotingFixture {
     }
 
     @Test
+    void copies_countForTheirWrite_andAreNoTargetOfARollback() throws Exception {
+        start(new Pool());
+        ok("set " + file + " size 2");
+        String path = "/api/v1/envs/" + environment + "/apps/orders/files/app.properties";
+        long write = rest().json("GET", path + "/releases", "").get("current").asLong();
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> rest().json("GET", path + "/outcome?release=" + write, "")
+                                .get("applied")
+                                .asInt()
+                        == 2);
+        assertThat(ok("history " + file).lines().filter(each -> each.contains("merged with release " + write)))
+                .map(each -> each.split(" {2,}", -1)[1])
+                .containsExactlyInAnyOrder("pending", "pending", "canary trial");
+
+        end("advance");
+        ok("set " + file + " size 3");
+        assertThat(exits(1, "rollback " + file + " " + (write + 2))).contains("expected: release " + write);
+        // The rollout made this copy current.
+        ok("rollback " + file + " " + (write + 1));
+        assertThat(ok("get " + file)).isEqualTo("size=2\nmode=new\n");
+        // The original release of the canary rule.
+        ok("rollback " + file + " " + (write - 3));
+        assertThat(ok("get " + file)).isEqualTo("size=1\nmode=old\ntrial=on\n");
+    }
+
+    @Test
     void undoOfTheCompletedRollout_keepsTheWrite() throws Exception {
         start(new Pool());
         ok("set " + file + " size 2");
@@ -107,7 +134,13 @@ final class MergedWritesTest extends VotingFixture {
                 """
         {"if": {"properties": {"mode": {"const": "new"}}, "required": ["mode"]}, "then": {"required": ["size"]}}""");
         ok("settings file " + file + " --schema schema.json");
-        start(new Pool());
+        // Only the schema needs the size.
+        start(new Pool() {
+            @Override
+            public Optional<String> prepare(ConfigChange change) {
+                return Optional.empty();
+            }
+        });
         assertThat(node.cli().run("", "unset", file, "size").toString()).contains("Together with rollout 1");
         ok("unset " + file + " size --strategy immediate");
         assertThat(ok("get " + file)).isEqualTo("mode=old\n");

@@ -43,8 +43,12 @@ final class OverlayWritesTest extends VotingFixture {
         String trial =
                 "Canary rule trial of orders/app.properties does not get the change of size. It serves canary-1.";
 
-        assertThat(ok("set " + file + " size 2")).contains(east, trial).doesNotContain("east-2");
-        assertThat(ok("rollback " + file + " 2")).contains(east, trial, "east-2");
+        assertThat(ok("set " + file + " size 2"))
+                .contains(east, trial, "use --all-overlays")
+                .doesNotContain("east-2");
+        assertThat(ok("rollback " + file + " 2"))
+                .contains(east, trial, "east-2")
+                .doesNotContain("--all-overlays");
         assertThat(ok("release " + environment + " --set orders/app.properties:size=3 --wait"))
                 .contains(east, trial);
         write("source/app.properties", "size=4\n");

@@ -138,6 +138,8 @@ public final class HistoryCommand extends BaseCommand {
         if (entry.rule() != null) return "canary " + entry.rule();
         if ("released".equals(entry.outcome())) return "";
         if (entry.result() != null) return entry.result();
-        return entry.gray() ? "canary (ended)" : Objects.requireNonNullElse(entry.outcome(), "");
+        return entry.gray() && !"pending".equals(entry.outcome())
+                ? "canary (ended)"
+                : Objects.requireNonNullElse(entry.outcome(), "");
     }
 }

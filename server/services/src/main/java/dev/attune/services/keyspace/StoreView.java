@@ -65,8 +65,14 @@ public final class StoreView {
 
     /** Returns the first key of a range, without reading its value. */
     public Optional<Bytes> firstKey(KeyRange range) {
-        return first(find(Operation.Range.of(range).withLimit(1).withView(Operation.View.KEYS_ONLY)))
-                .map(KeyValue::key);
+        return firstKeys(range, 1).stream().findFirst();
+    }
+
+    /** Returns the first keys of a range, without reading their values. */
+    public List<Bytes> firstKeys(KeyRange range, int limit) {
+        return find(Operation.Range.of(range).withLimit(limit).withView(Operation.View.KEYS_ONLY)).stream()
+                .map(KeyValue::key)
+                .toList();
     }
 
     private static Optional<KeyValue> first(List<KeyValue> found) {

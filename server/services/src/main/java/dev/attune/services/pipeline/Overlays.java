@@ -18,9 +18,11 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the overlays of default files in one view, and adapts key edits to them. Not thread-safe; blocks. */
@@ -35,26 +37,34 @@ final class Overlays {
     /** Returns the files of this name in all overlays except the default one. */
     List<FileSnapshot> findInAll(FileSnapshot snapshot) {
         Coordinate file = snapshot.file();
-        return namesByApplication.computeIfAbsent(file.application(), any -> listNames(snapshot.view(), file)).stream()
-                .map(name ->
-                        snapshot.readOther(new Coordinate(file.environment(), file.application(), name, file.file())))
+        List<Bytes> pointers =
+                namesByApplication.computeIfAbsent(file.application(), any -> listNames(snapshot.view(), file)).stream()
+                        .map(name -> FileKeys.pointer(
+                                new Coordinate(file.environment(), file.application(), name, file.file())))
+                        .toList();
+        return snapshot.view().getAll(pointers).stream()
+                .filter(Objects::nonNull)
+                .map(each -> snapshot.readOther(FileKeys.parse(each.key()).file()))
                 .filter(each -> each.current() > 0)
                 .toList();
     }
 
-    /** Reads one key for each overlay, because an application can have thousands of files. */
+    /** Skips the rest of an overlay after each read, because an application can have thousands of files. */
     private static List<String> listNames(StoreView view, Coordinate file) {
         KeyRange all = FileKeys.pointers(file.environment(), file.application());
-        List<String> names = new ArrayList<>();
-        Optional<Bytes> next = view.firstKey(all);
-        while (next.isPresent()) {
-            String name = FileKeys.parse(next.get()).file().cluster();
-            if (!name.equals(Coordinate.DEFAULT_CLUSTER)) names.add(name);
-            Bytes after =
-                    KeyRange.prefix(all.start().concat(Bytes.utf8(name + "/"))).end();
-            next = view.firstKey(new KeyRange(after, all.end()));
+        Set<String> names = new LinkedHashSet<>();
+        List<Bytes> keys = view.firstKeys(all, 1);
+        while (!keys.isEmpty()) {
+            List<String> found = keys.stream()
+                    .map(each -> FileKeys.parse(each).file().cluster())
+                    .toList();
+            names.addAll(found);
+            Bytes after = KeyRange.prefix(all.start().concat(Bytes.utf8(found.get(found.size() - 1) + "/")))
+                    .end();
+            keys = view.firstKeys(new KeyRange(after, all.end()), names.size());
         }
-        return names;
+        names.remove(Coordinate.DEFAULT_CLUSTER);
+        return List.copyOf(names);
     }
 
     /** Returns an edit of a default file, followed by the same edit of each of its overlays. */

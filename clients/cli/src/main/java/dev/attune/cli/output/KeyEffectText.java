@@ -19,6 +19,7 @@ public final class KeyEffectText {
         return switch (effect) {
             case "restart_required" -> "needs a restart";
             case "unknown" -> "updated; a restart may be needed";
+            case "unchecked" -> "not checked";
             default -> effect.replace('_', ' ');
         };
     }

@@ -57,7 +57,10 @@ final class EventsTest extends SharedNodeFixture {
         String file = "{\"what\":\"file\",\"environment\":\"one\",\"application\":\"orders\",\"cluster\":\"default\","
                 + "\"file\":\"a.yaml\",\"release\":2}";
         String changed = "{\"what\":\"change\",\"environment\":\"one\",\"id\":\"" + change + "\"}";
-        assertThat(notices(node.administrator(), Long.toString(before), "one")).containsExactly(file, changed, changed);
+        // The rollout of the other test may still be running on this node.
+        assertThat(notices(node.administrator(), Long.toString(before), "one"))
+                .filteredOn(each -> !each.contains("\"environment\":\"two\""))
+                .containsExactly(file, changed, changed);
     }
 
     @Test

@@ -82,17 +82,12 @@
             </configuration>
           </execution>
           <execution>
-            <id>bin</id>
+            <id>launcher</id>
             <phase>package</phase>
             <goals><goal>copy-resources</goal></goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/attune/bin</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${maven.multiModuleProjectDirectory}</directory>
-                  <includes><include>attune</include></includes>
-                </resource>
-              </resources>
+              <outputDirectory>${project.build.directory}/attune</outputDirectory>
+              <resources><resource><directory>src/launcher</directory></resource></resources>
             </configuration>
           </execution>
         </executions>

@@ -27,10 +27,9 @@ final class LauncherTest {
     Path folder = Path.of("");
 
     @BeforeEach
-    void unpack() throws IOException {
-        Files.createDirectories(folder.resolve("lib"));
-        Files.createDirectories(folder.resolve("bin"));
-        Files.copy(Path.of("../../attune"), folder.resolve("bin/attune"));
+    void unpack() throws Exception {
+        ProcessLauncher.of("cp", "-r", "../../dist/src/launcher/.", folder.toString())
+                .runOrFail();
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\nexec locale charmap\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));

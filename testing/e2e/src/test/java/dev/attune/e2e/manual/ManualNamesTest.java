@@ -170,8 +170,11 @@ final class ManualNamesTest {
 
     @Test
     void pageOfSettings_hasEveryVariable() throws Exception {
-        Set<String> read =
-                new TreeSet<>(all(VARIABLE, Files.readString(Page.root().resolve("attune"))));
+        Set<String> read = new TreeSet<>();
+        try (Stream<Path> launcher = Files.walk(Page.root().resolve("dist/src/launcher"))) {
+            for (Path each : launcher.filter(Files::isRegularFile).toList())
+                read.addAll(all(VARIABLE, Files.readString(each)));
+        }
         for (Path each : SourceTree.find("main", ""))
             for (String name : all(Pattern.compile("\"(ATTUNE_[A-Z_]+)\""), Files.readString(each))) read.add(name);
         // Only the demo and the tests use these.

@@ -44,6 +44,7 @@ import dev.attune.server.session.SessionServices;
 import dev.attune.server.state.FullDiskMonitor;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.AccessKeys;
+import dev.attune.services.auth.ExpiredTokens;
 import dev.attune.services.autopilot.Autopilot;
 import dev.attune.services.autopilot.AutopilotProvider;
 import dev.attune.services.autopilot.PrometheusServer;
@@ -192,6 +193,7 @@ public final class AttuneNode implements AutoCloseable {
         facades = new FacadeListeners(mounted.services(), requests, core.threads());
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);
         bootstrap = new ClusterBootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
+        if (options.http().tls().isPresent()) throttleHandshakes();
         try {
             // These open first, so that a node that reports ready is listening on all ports.
             for (FacadeOptions each : wanted) facades.open(each);
@@ -205,6 +207,11 @@ public final class AttuneNode implements AutoCloseable {
         }
         renewal = new CertificateReloader(options, this::renewTls, transport);
         startBackgroundWork();
+    }
+
+    private void throttleHandshakes() {
+        HandshakeThrottle throttle = new HandshakeThrottle(System::nanoTime);
+        connections.setAdmission(() -> ready.isDone() || throttle.admit());
     }
 
     private void startClientGate(LiveStreams streams) {
@@ -324,6 +331,7 @@ public final class AttuneNode implements AutoCloseable {
         HistoryCompactor history = new HistoryCompactor(core.keyspace(), core::compactedRevision, audit, clock);
         new HistoryRoutes(history).mount(table);
         leader.every(60, "history-compaction", history::trim);
+        leader.every(3_600, "expired-tokens", new ExpiredTokens(new KeyspaceClient(core.keyspace()), audit)::delete);
         Autopilot autopilot =
                 createAutopilot(new AutopilotProvider.Sources(core.keyspace(), files, policies, directory, connected));
         RolloutParts rollouts = services.createRollouts(directory, autopilot.guardCheck());

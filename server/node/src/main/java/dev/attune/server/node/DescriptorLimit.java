@@ -11,6 +11,7 @@ import io.vertx.core.net.TcpConfig;
 import io.vertx.core.transport.Transport;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
     private final long connectionsMax;
     private final AtomicLong open = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
+    private volatile BooleanSupplier admission = () -> true;
 
     DescriptorLimit(long connectionsMax) {
         this.connectionsMax = connectionsMax;
@@ -51,6 +53,11 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
         return new DescriptorLimit(max);
     }
 
+    /** Sets a further condition for each new connection. Its refusals are not counted. */
+    void setAdmission(BooleanSupplier admission) {
+        this.admission = admission;
+    }
+
     long open() {
         return open.get();
     }
@@ -66,8 +73,9 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
-        if (open.get() >= connectionsMax) {
-            refused.incrementAndGet();
+        boolean full = open.get() >= connectionsMax;
+        if (full) refused.incrementAndGet();
+        if (full || !admission.getAsBoolean()) {
             connection.unsafe().closeForcibly();
             return;
         }

@@ -253,13 +253,19 @@ public final class TokenService implements Authorizer {
         caller.require(Permission.ADMIN);
         Target target = findTarget(id, true);
         TokenRecord revoked = target.token();
-        List<Operation> writes = new ArrayList<>(BrowserSessions.endOf(id));
-        writes.add(Operation.Delete.of(revoked.key()));
-        writes.add(Operation.Delete.of(SigningKey.key(id)));
+        List<Operation> writes = new ArrayList<>(planDeletion(revoked));
         if (revoked.isFromFile()) writes.add(Operation.Put.of(revoked.revocationKey(), Bytes.EMPTY));
         writes.add(audit.record(caller.name(), "token.revoke", id, revoked.name()));
         Operation txn = new Operation.Txn(target.unchanged(), writes, List.of());
         requireSucceeded(Futures.await(keyspace.write(new Command.Mutate(null, txn))));
+    }
+
+    /** Returns the writes that delete a token and everything that depends on it. */
+    static List<Operation> planDeletion(TokenRecord token) {
+        List<Operation> writes = new ArrayList<>(BrowserSessions.endOf(token.id()));
+        writes.add(Operation.Delete.of(token.key()));
+        writes.add(Operation.Delete.of(SigningKey.key(token.id())));
+        return writes;
     }
 
     /** A token that is about to change, and the conditions under which it may. */

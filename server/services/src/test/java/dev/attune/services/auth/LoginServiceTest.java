@@ -9,6 +9,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -51,6 +52,22 @@ final class LoginServiceTest {
         assertThatThrownBy(() -> later.authenticate(last).join()).hasMessageContaining("attune login");
         logIn("b@example.org", 13 * 60);
         assertThat(later.list(ADMINISTRATOR)).extracting(TokenRecord::name).containsExactly("b@example.org");
+    }
+
+    @Test
+    void expiredTokensAndLogins_areDeletedAfterTheirRetention() {
+        TokenService tokens = new TokenService(store, at(0));
+        tokens.create(ADMINISTRATOR, "lasting", Role.ADMIN, Optional.empty(), Scope.NONE);
+        tokens.create(ADMINISTRATOR, "old", Role.ADMIN, Optional.of(Duration.ofDays(1)), Scope.NONE);
+        tokens.create(ADMINISTRATOR, "recent", Role.ADMIN, Optional.of(Duration.ofDays(2)), Scope.NONE);
+        logIn("a@example.org", 0);
+
+        Clock later = at(ExpiredTokens.RETENTION.plusDays(1).toMinutes());
+        new ExpiredTokens(new KeyspaceClient(store), new Audit(later)).delete();
+
+        assertThat(tokens.list(ADMINISTRATOR))
+                .extracting(TokenRecord::name)
+                .containsExactlyInAnyOrder("lasting", "recent");
     }
 
     @Test

@@ -86,7 +86,7 @@ final class CellRunner {
             case IDLE_CPU -> TimeUnit.SECONDS.sleep(seconds);
             case IDLE_WATCHERS -> {
                 double unused = findIdleWatchers(cell).timeChange();
-                TimeUnit.SECONDS.sleep(seconds);
+                TimeUnit.SECONDS.sleep(Math.max(seconds, warmUpSeconds));
             }
             case RELEASES -> {
                 double unused = ClosedLoopLoad.files(cluster.peer(), ClosedLoopLoad.WRITE_KEYS);

@@ -87,14 +87,14 @@ final class ClosedLoopLoad {
         warm(callers, secondsMax, write(peer, WRITE_KEYS));
     }
 
-    /** Makes calls until throughput twice in a row grows by less than 10% in 4 seconds, or the time is up. */
+    /** Makes calls until throughput four times in a row grows by less than 5% in 4 seconds, or the time is up. */
     static void warm(int callers, int secondsMax, Call call) throws InterruptedException, ExecutionException {
         double best = 0;
         int flat = 0;
-        for (int left = secondsMax; left > 0 && flat < 2; left -= WARM_SPAN_SECONDS) {
+        for (int left = secondsMax; left > 0 && flat < 4; left -= WARM_SPAN_SECONDS) {
             double last = rate(callers, Math.min(left, WARM_SPAN_SECONDS), call);
             System.err.printf("  warm-up: %.0f/s%n", last);
-            flat = last < best * 1.1 ? flat + 1 : 0;
+            flat = last < best * 1.05 ? flat + 1 : 0;
             best = Math.max(best, last);
         }
     }

@@ -26,7 +26,6 @@ import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.publish.PublishService;
@@ -261,19 +260,18 @@ final class ServerSession implements ClientFrame.Handler {
 
     /**
      * Waking a thread costs more than planning a small file. So one thread plans this session's small files in turn, starts their commits
-     * in batches, and does not wait for them. Only a large file, or a write that needs more than one attempt, gets a thread of its own.
+     * in batches, and does not wait for them. Only a large file, a vote or a further attempt gets a thread of its own.
      */
     private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame) {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
-        Supplier<PublishResult> publish =
-                () -> awaitOutcome(frame.id(), publisher.publish(principal, frame.file(), frame.text(), options));
-        if (frameBytes > MemoryPool.SMALL_BYTES) return onWorker(publish);
-        return planner.submit(
-                        () -> runAsRequest(() -> publisher.tryPublish(principal, frame.file(), frame.text(), options)))
-                .thenCompose(Transactions.PendingCommit::start)
-                .thenCompose(
-                        done -> done.map(CompletableFuture::completedFuture).orElseGet(() -> onWorker(publish)));
+        Function<Supplier<PublishResult>, CompletableFuture<PublishResult>> worker =
+                write -> onWorker(() -> awaitOutcome(frame.id(), write.get()));
+        if (frameBytes > MemoryPool.SMALL_BYTES)
+            return worker.apply(() -> publisher.publish(principal, frame.file(), frame.text(), options));
+        return planner.submit(() ->
+                        runAsRequest(() -> publisher.beginPublish(principal, frame.file(), frame.text(), options)))
+                .thenCompose(planned -> planned.start(worker));
     }
 
     @Override

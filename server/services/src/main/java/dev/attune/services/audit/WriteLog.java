@@ -4,24 +4,23 @@ import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs one line for the outcome of each write. */
 public final class WriteLog {
-    private static final Logger LOG = LoggerFactory.getLogger(WriteLog.class);
+    // SLF4J's adapter would take a stack trace for each line.
+    private static final System.Logger LOG = System.getLogger(WriteLog.class.getName());
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
     private static final int FILES_MAX = 5;
 
     private WriteLog() {}
 
     public static void log(String outcome, String author, String files, String reason) {
-        LOG.info(
-                "event=write-{} author={} files={} reason=\"{}\"",
-                outcome,
-                author,
-                files,
-                reason.replace('"', '\'').replaceAll("\\p{Cntrl}", " "));
+        String quoted = '"' + CONTROL.matcher(reason.replace('"', '\'')).replaceAll(" ") + '"';
+        LOG.log(
+                System.Logger.Level.INFO,
+                "event=write-" + outcome + " author=" + author + " files=" + files + " reason=" + quoted);
     }
 
     /** Logs a write that asked no instance. This happens when its record is appended to the chain, so that the writer does not wait for the log. */

@@ -104,7 +104,6 @@ public final class CheckedDelivery implements InstanceDelivery {
             return new PreparedWrite(plan, unchecked, DeliveryStatus.NO_VOTERS);
         }
 
-        view.beforeWaiting();
         boolean upgraded = store.supports(ClusterFeature.WRITE_LOCKS);
         if (!upgraded && !order.isUrgent())
             OpenWrites.findWithoutLock(view, listFiles(plan)).ifPresent(record -> turns.awaitRecord(view, record));
@@ -115,7 +114,10 @@ public final class CheckedDelivery implements InstanceDelivery {
         ProposedWrite proposal = ProposedWrite.of(writes.operations(), view.revision());
         boolean votesInRollout =
                 order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX || !upgraded;
-        if (votesInRollout && plan.allowsRollout()) return rollouts.prepare(view, order, scope, writes);
+        if (votesInRollout && plan.allowsRollout()) {
+            view.beforeWaiting();
+            return rollouts.prepare(view, order, scope, writes);
+        }
         return new PreparedWrite(
                 plan,
                 writes,

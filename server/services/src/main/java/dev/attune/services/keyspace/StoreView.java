@@ -114,13 +114,22 @@ public final class StoreView {
         if (!firstLevel.linearizable()) throw new OutdatedException();
     }
 
-    /** Call this before you wait for other nodes or for instances. It ends an attempt of {@link Transactions#tryWithoutWaiting}. */
+    /** Call this before you wait for other nodes or for instances. It ends the first attempt of {@link Transactions#begin}. */
     public void beforeWaiting() {
         if (!mayWait) throw new OutdatedException();
     }
 
-    void forbidWaiting() {
+    <T> T runWithoutWaiting(Function<StoreView, T> code) {
         mayWait = false;
+        try {
+            return code.apply(this);
+        } finally {
+            mayWait = true;
+        }
+    }
+
+    StoreView forNextAttempt() {
+        return new StoreView(store, ReadLevel.LINEARIZABLE, startNanos);
     }
 
     /** Writes and returns the new revision, or ends the attempt if a condition does not hold. The conditions must cover what the writes depend on. */

@@ -1,15 +1,16 @@
 package dev.attune.services.keyspace;
 
+import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * Runs read-modify-write code with optimistic concurrency. The code reads a {@link StoreView}, and commits with conditions on what it has read. If
@@ -56,13 +57,21 @@ public final class Transactions {
         return run(ReadLevel.atLeast(newestCommit.get()), true, code);
     }
 
+    /** The rest of an attempt that has only read so far. */
+    @FunctionalInterface
+    public interface Commit<T> {
+        /** Commits in the attempt that the view belongs to. */
+        T runIn(StoreView view);
+    }
+
     /**
-     * The outcome of an attempt that has only read so far.
+     * A commit that is only one transaction, and therefore needs no thread.
      *
      * @param result creates the result from the revision of the commit
      */
-    public record Commit<T>(List<Compare> conditions, List<Operation> writes, LongFunction<T> result) {
-        /** Commits in the attempt that the view belongs to. */
+    public record PlainCommit<T>(List<Compare> conditions, List<Operation> writes, LongFunction<T> result)
+            implements Commit<T> {
+        @Override
         public T runIn(StoreView view) {
             return result.apply(writes.isEmpty() ? view.revision() : view.commit(conditions, writes));
         }
@@ -71,45 +80,49 @@ public final class Transactions {
     /** An attempt that is planned, and that the caller commits when it chooses. */
     @FunctionalInterface
     public interface PendingCommit<T> {
-        /**
-         * Starts the commit; does not block. Completes with nothing if the attempt was refused, had a conflict, or
-         * would have had to wait. Nothing was written then, and the caller must run the code in the ordinary way.
-         */
-        CompletableFuture<Optional<T>> start();
+        /** Starts the commit; does not block. Whatever has to wait, including further attempts, is passed to the worker. */
+        CompletableFuture<T> start(Function<Supplier<T>, CompletableFuture<T>> worker);
     }
 
-    /** Plans the first attempt of {@link #runOptimistically}, and leaves its commit to the caller. */
-    public <T> PendingCommit<T> tryWithoutWaiting(Function<StoreView, Commit<T>> code) {
+    /** Works like {@link #runOptimistically}, but only plans the first attempt on the caller's thread, without waiting for anybody. */
+    public <T> PendingCommit<T> begin(Function<StoreView, Commit<T>> planner) {
+        Function<StoreView, T> attempt = each -> planner.apply(each).runIn(each);
+        PendingCommit<T> again = worker -> worker.apply(() -> runOptimistically(attempt));
         StoreView view = new StoreView(store, ReadLevel.atLeast(newestCommit.get()), System.nanoTime());
-        view.forbidWaiting();
-        Commit<T> commit;
         try {
-            commit = code.apply(view);
-            ListLimit.requireRoom(store, commit.writes());
+            Commit<T> commit = view.runWithoutWaiting(planner);
+            if (commit instanceof PlainCommit<T> plain && !plain.writes().isEmpty()) {
+                ListLimit.requireRoom(store, plain.writes());
+                Operation.Txn txn = new Operation.Txn(plain.conditions(), plain.writes(), List.of());
+                return TxnWriter.fitsOneCommand(txn) ? commitAsync(txn, plain.result(), again) : again;
+            }
+            // A large plan must stay within the request that has reserved its memory.
+            if (RequestMemory.isLarge()) return again;
+            return worker -> worker.apply(() -> run(view, commit::runIn, true, attempt));
         } catch (StoreView.OutdatedException | AttuneException e) {
             if (view.hasWritten() && e instanceof AttuneException) throw e;
-            return withoutCommit(Optional.empty());
+            return again;
         }
-        if (commit.writes().isEmpty()) return withoutCommit(Optional.of(commit.runIn(view)));
-        Operation.Txn txn = new Operation.Txn(commit.conditions(), commit.writes(), List.of());
-        if (!TxnWriter.fitsOneCommand(txn)) return withoutCommit(Optional.empty());
-        return () -> store.async().run(txn).thenApply(done -> {
-            if (!done.succeeded()) return Optional.empty();
+    }
+
+    private <T> PendingCommit<T> commitAsync(Operation.Txn txn, LongFunction<T> result, PendingCommit<T> onConflict) {
+        return worker -> store.async().run(txn).thenCompose(done -> {
+            if (!done.succeeded()) return onConflict.start(worker);
             newestCommit.accumulateAndGet(done.revision(), Math::max);
-            return Optional.of(commit.result().apply(done.revision()));
+            return CompletableFuture.completedFuture(result.apply(done.revision()));
         });
     }
 
-    private static <T> PendingCommit<T> withoutCommit(Optional<T> result) {
-        return () -> CompletableFuture.completedFuture(result);
+    private <T> T run(ReadLevel firstLevel, boolean optimistic, Function<StoreView, T> code) {
+        return run(new StoreView(store, firstLevel, System.nanoTime()), code, optimistic, code);
     }
 
-    private <T> T run(ReadLevel firstLevel, boolean optimistic, Function<StoreView, T> code) {
-        long startNanos = System.nanoTime();
+    private <T> T run(
+            StoreView firstView, Function<StoreView, T> first, boolean optimistic, Function<StoreView, T> later) {
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-            StoreView view = new StoreView(store, attempt == 1 ? firstLevel : ReadLevel.LINEARIZABLE, startNanos);
+            StoreView view = attempt == 1 ? firstView : firstView.forNextAttempt();
             try {
-                T result = code.apply(view);
+                T result = (attempt == 1 ? first : later).apply(view);
                 newestCommit.accumulateAndGet(view.committedRevision(), Math::max);
                 return result;
             } catch (StoreView.OutdatedException e) {

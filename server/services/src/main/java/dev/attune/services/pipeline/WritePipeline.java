@@ -141,26 +141,24 @@ public final class WritePipeline {
     }
 
     private PublishResult commit(StoreView view, SingleWrite write) {
-        PublishResult result = write.prepared.committer() == null
-                ? write.toCommit().runIn(view)
-                : write.result.apply(write.prepared.commit(view, List.of(), write.records));
+        PublishResult result = write.toCommit().runIn(view);
         return result.withDelivery(effects.addTo(result.delivery(), write.prepared));
     }
 
-    /** Plans the first attempt of {@link #write}, unless instances must vote; see {@link Transactions#tryWithoutWaiting}. */
-    public Transactions.PendingCommit<PublishResult> tryWrite(
+    /** Plans a {@link #write} for a caller that has no thread to wait in, and no use for warnings; see {@link Transactions#begin}. */
+    public Transactions.PendingCommit<PublishResult> beginWrite(
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions.tryWithoutWaiting(view ->
+        return transactions.begin(view ->
                 planOne(view, List.of(edit), metadata, attached, strategy).toCommit());
     }
 
     /** The write of one edit, and the records that share its transaction. */
     private record SingleWrite(
             PreparedWrite prepared, List<Operation> records, Function<DeliveryStatus, PublishResult> result) {
-        /** Only for a write that involves no instance. */
         Transactions.Commit<PublishResult> toCommit() {
+            if (prepared.committer() != null) return view -> result.apply(prepared.commit(view, List.of(), records));
             PlannedWrites all = prepared.complete(List.of(), records);
-            return new Transactions.Commit<>(
+            return new Transactions.PlainCommit<>(
                     all.conditions(),
                     all.operations(),
                     revision -> result.apply(prepared.statusWithoutVote().at(revision)));

@@ -62,11 +62,11 @@ public final class PublishService {
                 options.strategy());
     }
 
-    /** Plans the release of a whole content. Its commit completes with nothing if the caller must use {@link #publish} instead. */
-    public Transactions.PendingCommit<PublishResult> tryPublish(
+    /** Plans the release of a whole content. The caller starts its commit. */
+    public Transactions.PendingCommit<PublishResult> beginPublish(
             Principal caller, Coordinate file, Bytes content, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return pipeline.tryWrite(
+        return pipeline.beginWrite(
                 toEdit(file, content, options),
                 toMetadata(caller, file, options),
                 options.attached(),

@@ -301,9 +301,9 @@ final class ServicesTest {
     private void files(FileServices files) {
         Set<Verb> release = Set.of(Verb.EDIT, Verb.RELEASE);
         matrix.row("PublishService.publish/4", release, by -> files.publisher().publish(by, FILE, TEXT, WHY));
-        matrix.row("PublishService.tryPublish/4", release, by -> files.publisher()
-                .tryPublish(by, FILE, TEXT, WHY)
-                .start());
+        matrix.row("PublishService.beginPublish/4", release, by -> files.publisher()
+                .beginPublish(by, FILE, TEXT, WHY)
+                .start(rest -> CompletableFuture.supplyAsync(rest, Runnable::run)));
         matrix.row("PublishService.set/5", release, by -> files.publisher().set(by, FILE, "a", "2", WHY));
         matrix.row("PublishService.rollback/4", Set.of(Verb.ROLLBACK), by -> files.publisher()
                 .rollback(by, FILE, 1, WHY));

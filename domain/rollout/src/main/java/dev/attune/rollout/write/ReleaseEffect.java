@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param before the affected files as they would be without these releases
  * @param after the affected files as they are now, and the deleted ones
  * @param voted whether the releases have passed a vote
- * @param merged whether a change of other keys is in progress in the same file
+ * @param merged whether a change of other keys is in progress in the same file, or was merged into these releases
  */
 public record ReleaseEffect(ConfigUpdate before, ConfigUpdate after, boolean voted, boolean merged) {
     public ReleaseEffect(ConfigUpdate before, ConfigUpdate after, boolean voted) {

@@ -98,9 +98,9 @@ final class ReleaseEvidenceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, true, true", "2, false, false", "1, true, false"})
-    void vetoOfAFileWithImports_doesNotOverturnAVote(int layers, boolean voted, boolean abstains) {
-        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), voted));
+    @CsvSource({"2, false, true, true", "2, false, false, false", "1, false, true, false", "1, true, true, true"})
+    void vetoOfAFileWithOtherChanges_doesNotOverturnAVote(int layers, boolean merged, boolean voted, boolean abstains) {
+        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), voted, merged));
         assertThat(evidence.answered(FAILED)).isEmpty();
         status.put(FILE, new FileState(FILE, 2, false, "invalid", KeyReport.EMPTY));
         Answer counted = evidence.reported().get(0);

@@ -263,10 +263,17 @@ final class ApplicationState {
         return 0;
     }
 
-    /** Returns whether another change is in progress in a file with this lock. */
+    /** Returns whether another change is in progress in a file with this lock, or was merged into its candidate. */
     boolean sharesFile(long lock) {
-        return held.values().stream()
-                .anyMatch(pointer -> pointer.findLock(lock).isPresent() && pointer.second() != null);
+        return held.entrySet().stream().anyMatch(each -> each.getValue()
+                .findLock(lock)
+                .filter(own -> each.getValue().second() != null || isMerged(each.getKey(), own.release()))
+                .isPresent());
+    }
+
+    private boolean isMerged(Coordinate file, long number) {
+        Loaded release = release(file, number);
+        return release != null && release.parsed().merged();
     }
 
     /** Returns the entry of a pointer that has just moved. If it was only locked or unlocked, it keeps its revision, and causes no update. */

@@ -3,6 +3,7 @@ package dev.attune.services.subscribe;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.Layer;
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param content the file without its imports, and with unresolved placeholders
  * @param layer its keys for merging with other files; null if it has no keys
  * @param written the unresolved form, for readers that parse the content themselves
+ * @param merged whether it is a {@link MergedCopy}
  */
-record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer written) {
+record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer written, boolean merged) {
     static final long TEXT_WEIGHT = 2;
     // Two strings and an entry in each of three maps.
     private static final int KEY_BYTES = 230;
@@ -73,7 +75,10 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         // Clients parse a layer by its suffix, which would give keys to a file that is declared to have none.
         Bytes parsable = keys == null && stored.declaredFormat() != null ? Bytes.EMPTY : release.text();
         return new ParsedRelease(
-                content, layer, new FileLayer(file, release.number(), parsable, keys, replaced, fixed));
+                content,
+                layer,
+                new FileLayer(file, release.number(), parsable, keys, replaced, fixed),
+                MergedCopy.findWrite(stored) > 0);
     }
 
     private static @Nullable Document document(Coordinate file, StoredRelease stored, ParseLimits limits) {

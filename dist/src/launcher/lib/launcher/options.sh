@@ -34,14 +34,33 @@ use_server_options() {
   [ "$java_major" -gt 21 ] || flags+=(-XX:PerfDataSamplingInterval=1000)
 }
 
+# The serial collector gives the smallest process and the highest throughput on few cores, but its full collections stop a node for
+# longer the more data it holds. Above 1 GiB, they could outlast the election timeout, so G1 collects concurrently.
 add_heap_options() {
-  local collector=${chosen_collector:--XX:+UseSerialGC}
-  case $1 in
-    *%) flags+=("-XX:MaxRAMPercentage=${1%\%}" "-XX:MinRAMPercentage=${1%\%}") ;;
-    *) flags+=("-Xmx$1") ;;
-  esac
-  flags+=("$collector")
-  if [[ $collector == *Serial* && $1 =~ ^([1-9][0-9]*)[mM]$ ]] && ((BASH_REMATCH[1] <= 512)); then
-    if ((BASH_REMATCH[1] >= 256)); then add_options server-default-heap; else add_options server-small-heap; fi
+  local mebibytes collector=-XX:+UseG1GC size=("-Xmx$1")
+  [[ $1 != *% ]] || size=("-XX:MaxRAMPercentage=${1%\%}" "-XX:MinRAMPercentage=${1%\%}")
+  measure_heap "$1" "${size[@]}"
+  ((mebibytes > 1024)) || collector=-XX:+UseSerialGC
+  collector=${chosen_collector:-$collector}
+  flags+=("$collector" "${size[@]}")
+  if [[ $collector == *G1* ]]; then
+    add_options server-g1
+  elif [[ $collector == *Serial* ]] && ((mebibytes <= 512)); then
+    if ((mebibytes >= 256)); then add_options server-default-heap; else add_options server-small-heap; fi
+  fi
+}
+
+# Sets mebibytes to the heap $1, which the other arguments give as JVM options.
+# Only the JVM knows what a share of a container's memory amounts to.
+measure_heap() {
+  local pattern=' MaxHeapSize += ([0-9]+)'
+  if [[ $1 =~ ^([1-9][0-9]*)[mM]$ ]]; then
+    mebibytes=${BASH_REMATCH[1]}
+  elif [[ $1 =~ ^([1-9][0-9]*)[gG]$ ]]; then
+    mebibytes=$((BASH_REMATCH[1] * 1024))
+  elif [[ $(unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS && "$java" -XX:+PrintFlagsFinal "${@:2}" -version 2>&1) =~ $pattern ]]; then
+    mebibytes=$((BASH_REMATCH[1] >> 20))
+  else
+    mebibytes=512
   fi
 }

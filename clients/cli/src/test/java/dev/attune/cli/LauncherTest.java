@@ -88,6 +88,7 @@ final class LauncherTest {
                 case $1 in
                   -XshowSettings:*) echo "    java.home = ${0%/bin/java}" >&2 ;;
                   -XX:ArchiveClassesAtExit=*) echo classes > "${1#*=}" ;;
+                  -XX:+PrintFlagsFinal) echo "   size_t MaxHeapSize   = $((${2#*=} * 40000000))" ;;
                   *) echo "$@" ;;
                 esac""");
         ProcessResult result = launcher(folder, command)
@@ -205,6 +206,17 @@ final class LauncherTest {
                 .contains("-Xmn12m");
         assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", "2g"), "server"))
                 .doesNotContain("-Xmn");
+    }
+
+    @Test
+    void largeHeap_getsAConcurrentCollector() throws Exception {
+        for (String heap : List.of("1g", "1024M", "25%"))
+            assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", heap), "server"))
+                    .contains("UseSerialGC");
+        for (String heap : List.of("2G", "1500m", "75%"))
+            assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", heap), "server"))
+                    .contains("UseG1GC")
+                    .doesNotContain("UseSerialGC");
     }
 
     @Test

@@ -215,6 +215,13 @@ final class ClosedLoopLoad {
         };
     }
 
+    /** Creates the files of {@link #release}, and changes them in turn until there are this many releases. */
+    static void fill(Peer peer, int releases) throws InterruptedException, ExecutionException, TimeoutException {
+        double unused = files(peer, WRITE_KEYS);
+        unused = all(
+                releases - WRITE_KEYS, number -> peer.changeFile(number % WRITE_KEYS, ("v=" + number).getBytes(UTF_8)));
+    }
+
     /** Returns the duration of each call, in milliseconds. */
     static List<Double> time(int callers, int seconds, Call call) throws InterruptedException, ExecutionException {
         Queue<Double> millis = new ConcurrentLinkedQueue<>();

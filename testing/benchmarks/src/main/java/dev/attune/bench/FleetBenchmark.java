@@ -89,6 +89,11 @@ public final class FleetBenchmark implements Callable<Integer> {
     @Option(names = "--node-option", description = "A further option for every node; repeatable.")
     private List<String> nodeOptions = new ArrayList<>();
 
+    @Option(
+            names = "--equal-shares",
+            description = "Each node gets as much CPU as all clients' threads together. Needs Linux's autogroups.")
+    private boolean equalShares;
+
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new FleetBenchmark())
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -97,7 +102,7 @@ public final class FleetBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (LaunchedCluster cluster = new LaunchedCluster(launcher, nodeOptions)) {
+        try (LaunchedCluster cluster = new LaunchedCluster(launcher, nodeOptions, equalShares)) {
             RoundTable results = new RoundTable(rounds);
             switch (scenario) {
                 case RELEASE ->

@@ -34,12 +34,17 @@ final class LaunchedCluster implements AutoCloseable {
     private boolean delete;
 
     LaunchedCluster(Path launcher, List<String> nodeOptions) throws IOException {
+        this(launcher, nodeOptions, false);
+    }
+
+    /** @param ownSessions whether to start each node in its own session. Linux then shares the CPU between processes instead of threads */
+    LaunchedCluster(Path launcher, List<String> nodeOptions, boolean ownSessions) throws IOException {
         this.nodeOptions = nodeOptions.toArray(String[]::new);
         // The shell drops "java -cp CLASS_PATH MAIN_CLASS" and passes the node's arguments to the launcher.
         List<String> wrapper = List.of(
                 "sh",
                 "-c",
-                "shift 4; exec \"$0\" server \"$@\"",
+                "shift 4; exec " + (ownSessions ? "setsid " : "") + "\"$0\" server \"$@\"",
                 launcher.toAbsolutePath().toString());
         jvm = new ServerProcess.JvmSetup(wrapper, List.of(), ".", Map.of("ATTUNE_NO_CDS", "1"));
     }

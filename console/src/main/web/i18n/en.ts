@@ -94,6 +94,7 @@ export const en = {
   deleteFile: "Delete file",
   current: "Current",
   close: "Close",
+  keyDelivered: "Delivered",
   keyEffect: {
     live: "Live",
     restart_required: "Restart needed",

@@ -92,6 +92,7 @@ export const zh: Words = {
   deleteFile: "删除文件",
   current: "当前版本",
   close: "关闭",
+  keyDelivered: "已送达",
   keyEffect: {
     live: "已生效",
     restart_required: "需要重启",

@@ -48,9 +48,9 @@ export function ReleaseEffects({ file, release }: { file: Coordinate; release: n
 }
 
 function EffectPill({ status: { effect, instances, detail } }: { status: ReleaseOutcome["keys"][number] }) {
-  return (
-    <Pill tone={EFFECT_TONES[effect]} hint={localize(detail)} label={t.effectOn(t.keyEffect[effect], instances)} />
-  );
+  // The agent and exec cannot see whether their program uses a key.
+  const name = detail.startsWith("delivered: ") ? t.keyDelivered : t.keyEffect[effect];
+  return <Pill tone={EFFECT_TONES[effect]} hint={localize(detail)} label={t.effectOn(name, instances)} />;
 }
 
 export function useKeyFacts(file: Coordinate, release: number): KeyFacts {

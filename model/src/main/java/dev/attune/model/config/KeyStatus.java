@@ -15,6 +15,9 @@ public record KeyStatus(String key, Effect effect, String detail) {
     /** Starts the detail of a key whose value came in a rejected update. Released clients send this text. */
     public static final String HELD_BACK = "rejected, so the earlier value stays in use: ";
 
+    /** Starts the detail of a live key that has reached a program whose reads cannot be observed. It is shown as "delivered". */
+    public static final String DELIVERED = "delivered: ";
+
     /** The maximum length of a key, in characters. */
     public static final int KEY_LENGTH_MAX = 256;
 

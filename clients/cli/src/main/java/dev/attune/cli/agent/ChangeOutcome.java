@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Turns the result of applying a whole snapshot into statuses. A status names a key, or a file without keys. Not
@@ -48,12 +49,17 @@ final class ChangeOutcome {
         return settled;
     }
 
-    /** Returns the statuses of the latest change. The SDK adds those of keys that another file overrides. */
-    List<KeyStatus> statuses(ConfigChange change) {
+    /**
+     * Returns the statuses of the latest change. The SDK adds those of keys that another file overrides.
+     *
+     * @param merged whether the program gets one value for a key, instead of each file by itself
+     */
+    List<KeyStatus> statuses(ConfigChange change, Predicate<String> merged) {
         Set<String> changed = change.changedKeys();
         return statuses.stream()
                 .filter(each -> each.effect() != KeyStatus.Effect.LIVE
                         || changed.contains(each.key())
+                        || !merged.test(each.key())
                         || !isInSeveralFiles(change, each.key()))
                 .toList();
     }

@@ -43,7 +43,7 @@ final class FileActivator {
         if (before == Condition.STOPPED) return keep(plan, describeStopped());
         Optional<String> notReloaded = reloader.reload(changed);
         Optional<String> failure = notReloaded.or(() -> reloader.awaitHealth(changed));
-        if (failure.isEmpty()) return keep(plan, confirm(changed));
+        if (failure.isEmpty()) return keep(plan, confirm(changed, true));
         if (notReloaded.isEmpty() && before == Condition.UNHEALTHY) return keep(plan, describeDown(failure.get()));
         return undo(plan, changed, before, failure.get());
     }
@@ -77,10 +77,10 @@ final class FileActivator {
         directory.begin(plan);
         directory.restoreOriginals(plan);
         directory.commit(plan);
-        if (changed.isEmpty()) return reloader.isStopped() ? describeStopped() : confirm(plan.managed());
+        if (changed.isEmpty()) return reloader.isStopped() ? describeStopped() : confirm(plan.managed(), false);
         if (before == Condition.STOPPED) return describeStopped();
         Optional<String> failure = reload(changed);
-        if (failure.isEmpty()) return confirm(changed);
+        if (failure.isEmpty()) return confirm(changed, true);
         return before == Condition.HEALTHY ? ProgramEffect.failed(failure.get()) : describeDown(failure.get());
     }
 
@@ -106,10 +106,11 @@ final class FileActivator {
         return reloader.reload(changed).or(() -> reloader.awaitHealth(changed));
     }
 
-    private ProgramEffect confirm(Set<String> files) throws IOException {
+    private ProgramEffect confirm(Set<String> files, boolean reloaded) throws IOException {
         directory.markVerified();
         if (!reloader.verifies(files)) return new ProgramEffect(Effect.UNKNOWN, "written; no reload or health command");
-        return reloader.findPendingRestart().map(ProgramEffect::waiting).orElse(ProgramEffect.LIVE);
+        String done = reloaded && reloader.reloads(files) ? "reloaded the program" : "the files are in place";
+        return reloader.findPendingRestart().map(ProgramEffect::waiting).orElse(new ProgramEffect(Effect.LIVE, done));
     }
 
     private ProgramEffect describeStopped() {

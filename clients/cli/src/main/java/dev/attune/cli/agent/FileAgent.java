@@ -158,13 +158,14 @@ public final class FileAgent implements ConfigParticipant {
         Map<String, ProgramEffect> byFile = reloader.inspect(installed.files().keySet());
         return name -> targets.getOrDefault(name, Set.of()).stream()
                 .map(file -> byFile.getOrDefault(file, result))
+                .map(each -> each.effect() == Effect.LIVE ? result : each)
                 .max(Comparator.comparingInt(each -> each.effect().severity()))
                 .orElse(result);
     }
 
     @Override
     public synchronized List<KeyStatus> keyStatuses(ConfigChange change) {
-        return outcome.statuses(change);
+        return outcome.statuses(change, installed.merged()::contains);
     }
 
     /** Returns whether applying the latest release has failed. */
@@ -282,8 +283,9 @@ public final class FileAgent implements ConfigParticipant {
                 + (failure.isEmpty() ? "restored" : "the repair failed, see the agent's log");
         Function<String, ProgramEffect> effects = findEffects(result);
         return sources.stream()
-                .map(name -> new KeyStatus(
-                        name, failure.isEmpty() ? effects.apply(name).effect() : Effect.OVERRIDDEN, detail))
+                .map(name -> new ProgramEffect(
+                                failure.isEmpty() ? effects.apply(name).effect() : Effect.OVERRIDDEN, detail)
+                        .toStatus(name))
                 .toList();
     }
 

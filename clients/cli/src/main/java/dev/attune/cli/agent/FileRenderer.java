@@ -124,7 +124,7 @@ public final class FileRenderer {
             if (copied || feedsTemplates) used.addAll(ResolvedKeys.listReferencedKeys(file));
         }
         onlyCopied.removeAll(read);
-        return new Rendering(files, used, onlyCopied, findTargets(files, all, readByFile));
+        return new Rendering(files, used, read, onlyCopied, findTargets(files, all, readByFile));
     }
 
     private static Map<String, Set<String>> findTargets(

@@ -46,7 +46,7 @@ public final class ProcessAgent implements ConfigParticipant {
     private volatile long startedNanos;
     private volatile Consumer<Throwable> failureReporter = failure -> {};
     // The result of the restart that gave the running process its variables.
-    private ProgramEffect lastRestart = ProgramEffect.LIVE;
+    private ProgramEffect lastRestart = new ProgramEffect(KeyStatus.Effect.LIVE, "started the program");
 
     /**
      * How changes are applied.
@@ -158,7 +158,7 @@ public final class ProcessAgent implements ConfigParticipant {
 
     @Override
     public List<KeyStatus> keyStatuses(ConfigChange change) {
-        return outcome.statuses(change);
+        return outcome.statuses(change, key -> true);
     }
 
     private KeyStatus statusOf(
@@ -216,7 +216,7 @@ public final class ProcessAgent implements ConfigParticipant {
             result = settings.verifier.verify(process, variables, before);
             if (!result.isFailure()) {
                 log.accept("attune: restarted " + program.name() + ": " + result.detail());
-                lastRestart = result;
+                lastRestart = describeRestart(result);
                 watch(process, variables);
                 return Optional.empty();
             }
@@ -231,11 +231,18 @@ public final class ProcessAgent implements ConfigParticipant {
         Process earlier = start(previous);
         watch(earlier, previous);
         ProgramEffect back = settings.verifier.awaitReady(earlier, previous, before);
-        lastRestart = back.isFailure() ? new ProgramEffect(KeyStatus.Effect.UNKNOWN, back.detail()) : back;
+        lastRestart =
+                back.isFailure() ? new ProgramEffect(KeyStatus.Effect.UNKNOWN, back.detail()) : describeRestart(back);
         return Optional.of(result.detail()
                 + (back.isFailure()
                         ? "; with the earlier values, " + back.detail()
                         : "; it was started with the earlier values"));
+    }
+
+    private static ProgramEffect describeRestart(ProgramEffect verified) {
+        return new ProgramEffect(
+                verified.effect(),
+                verified.detail().isEmpty() ? "restarted the program" : "restarted the program; " + verified.detail());
     }
 
     /** A program that finishes its work at once has not failed, nor has one that is still starting. */

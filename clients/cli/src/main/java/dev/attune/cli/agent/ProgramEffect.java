@@ -37,6 +37,7 @@ public record ProgramEffect(Effect effect, String detail) {
     }
 
     KeyStatus toStatus(String name) {
-        return new KeyStatus(name, effect, detail);
+        // Only the program knows whether it uses a key.
+        return new KeyStatus(name, effect, effect == Effect.LIVE ? KeyStatus.DELIVERED + detail : detail);
     }
 }

@@ -56,7 +56,11 @@ public final class ServiceReloader {
 
     /** Returns whether a command confirms that the program has taken these files. */
     boolean verifies(Set<String> files) {
-        return probes.health.isGiven() || !findCommands(files).isEmpty();
+        return probes.health.isGiven() || reloads(files);
+    }
+
+    boolean reloads(Set<String> files) {
+        return !findCommands(files).isEmpty();
     }
 
     boolean isStopped() {

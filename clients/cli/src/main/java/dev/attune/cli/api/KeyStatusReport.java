@@ -76,7 +76,7 @@ public final class KeyStatusReport {
     public static List<String> describeEffects(OutcomeResponse outcome) {
         Map<String, List<String>> groups = new LinkedHashMap<>();
         for (var each : outcome.keys()) {
-            String heading = KeyEffectText.describe(each.effect()) + " on " + each.instances() + " of "
+            String heading = KeyEffectText.label(each.effect(), each.detail()) + " on " + each.instances() + " of "
                     + outcome.instances() + " instances";
             groups.computeIfAbsent(heading, none -> new ArrayList<>()).add(KeyEffectText.keyWithDetail(each));
         }

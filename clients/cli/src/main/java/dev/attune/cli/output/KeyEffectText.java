@@ -24,9 +24,18 @@ public final class KeyEffectText {
         };
     }
 
+    /** Returns the words for a reported status. */
+    public static String label(String effect, String detail) {
+        return detail.startsWith(KeyStatus.DELIVERED) ? "delivered" : describe(effect);
+    }
+
+    private static String withoutLabel(String detail) {
+        return detail.startsWith(KeyStatus.DELIVERED) ? detail.substring(KeyStatus.DELIVERED.length()) : detail;
+    }
+
     /** Returns the key of a status, followed by its detail in parentheses. */
     public static String keyWithDetail(OutcomeResponse.Key status) {
-        String detail = status.detail();
+        String detail = withoutLabel(status.detail());
         return status.key() + (detail.isEmpty() ? "" : " (" + detail + ")");
     }
 
@@ -41,7 +50,7 @@ public final class KeyEffectText {
         if (file.keys() == null) return "unknown";
         Map<String, List<String>> byEffect = new LinkedHashMap<>();
         for (var each : file.keys())
-            byEffect.computeIfAbsent(describe(each.effect()), none -> new ArrayList<>())
+            byEffect.computeIfAbsent(label(each.effect(), each.detail()), none -> new ArrayList<>())
                     .add(each.key().equals(file.file()) ? describeFile(each) : each.key());
         List<String> parts = new ArrayList<>();
         byEffect.forEach((effect, keys) -> parts.add(effect + ": " + join(keys)));
@@ -53,6 +62,6 @@ public final class KeyEffectText {
     /** The reason for a failure has its own column. */
     private static String describeFile(InstanceStatus.Key status) {
         boolean plain = status.detail().isEmpty() || status.effect().equals(KeyStatus.Effect.FAILED.label());
-        return plain ? status.key() : status.key() + " (" + status.detail() + ")";
+        return plain ? status.key() : status.key() + " (" + withoutLabel(status.detail()) + ")";
     }
 }

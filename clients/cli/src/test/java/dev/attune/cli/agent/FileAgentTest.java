@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 final class FileAgentTest {
     private static final InstanceSpec INSTANCE = InstanceSpec.of("i1", "prod", "web");
+    private static final String RELOADED = "live delivered: reloaded the program";
     private static final String SECRET = "{sealed:1.k.web~abc}";
     private static final Map<String, String> REPLACED = Map.of(SECRET, "s3cret", "${db.yaml#host}", "db: 1");
 
@@ -346,7 +347,7 @@ final class FileAgentTest {
 
         Files.createFile(running);
         agent.maintain().forEach(source.config()::reportFileStatus);
-        assertThat(status("n")).isEqualTo("live ");
+        assertThat(status("n")).isEqualTo(RELOADED);
     }
 
     @Test
@@ -383,7 +384,19 @@ final class FileAgentTest {
         Files.delete(pause);
         agent.maintain().forEach(source.config()::reportFileStatus);
         assertThat(conf.resolve("a.conf")).hasContent("two");
-        assertThat(status("a.conf")).isEqualTo("live ");
+        assertThat(status("a.conf")).isEqualTo(RELOADED);
+    }
+
+    @Test
+    void keyInTwoFiles_isOverriddenOnlyIfATemplateMergesThem() throws IOException {
+        start(null, "true");
+        release(Map.of("a.yml", "port: 1", "t.attune.mustache", "{{port}}"));
+        release(Map.of("a.yml", "port: 1", "t.attune.mustache", "{{port}}", "b.yml", "port: 2"));
+        assertThat(status("port")).startsWith("overridden");
+
+        release(Map.of("c.yml", "rule: 1"));
+release(Map.of("c.yml", "rule: 1", "d.yml", "rule: 2"));
+        assertThat(source.config().keyStatuses()).filteredOn(each -> each.key().equals("rule")).extracting(KeyStatus::detail).containsOnly("delivered: reloaded the program");
     }
 
     @Test
@@ -395,7 +408,7 @@ final class FileAgentTest {
 
         release(Map.of("v.yaml", "url: ${host}/x\nhost: b\nhots: c", "a.attune.mustache", template));
 
-        assertThat(List.of(status("host"), status("extra"))).containsOnly("live ");
+        assertThat(List.of(status("host"), status("extra"))).containsOnly(RELOADED);
         assertThat(status("hots")).startsWith("not_read");
         assertThat(agent.usedKeys()).contains("url", "host").doesNotContain("hots");
     }
@@ -410,7 +423,7 @@ final class FileAgentTest {
         release(Map.of(
                 "a.attune.mustache", "{{n}}", "v.yaml", "n: 1", "other.yaml", "m: 1", "b.conf", "1", "own.conf", "1"));
 
-        assertThat(List.of(status("n"), status("own.conf"))).containsOnly("live ");
+        assertThat(List.of(status("n"), status("own.conf"))).containsOnly(RELOADED);
         assertThat(List.of(status("m"), status("gone")))
                 .containsOnly("unknown written, but the configuration of the program does not name this file");
         assertThat(status("b.conf")).isEqualTo("overridden c overrides n");
@@ -435,7 +448,7 @@ final class FileAgentTest {
         Files.createFile(certificate);
         agent.maintain().forEach(source.config()::reportFileStatus);
         assertThat(conf.resolve("a.conf")).hasContent("good too");
-        assertThat(status("a.conf")).isEqualTo("live ");
+        assertThat(status("a.conf")).isEqualTo(RELOADED);
     }
 
     @Test

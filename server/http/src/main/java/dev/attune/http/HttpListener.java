@@ -85,6 +85,7 @@ public final class HttpListener implements AutoCloseable {
         replies = new ReplyWriter(vertx, streams, options.timeouts().heartbeat());
         connections = new ConnectionLimiter(options.connectionsMax(), options.unauthenticatedPerAddressMax());
         port = new SharedPort(vertx, serverOptions, server -> server.requestHandler(this::handle)
+                .invalidRequestHandler(this::refuseInvalid)
                 .webSocketHandshakeHandler(this::upgrade)
                 .connectionHandler(this::count));
         return port.open();
@@ -135,6 +136,12 @@ public final class HttpListener implements AutoCloseable {
         else if (table.cors().addHeaders(raw)) replies.refuse(raw, Reply.empty(204));
         else if (protocol != null) onLoop(authenticate(raw), failed, caller -> protocol.handle(raw, caller));
         else route(raw);
+    }
+
+    private void refuseInvalid(HttpServerRequest raw) {
+        Reply reply = ListenerOptions.explainLimit(raw.decoderResult().cause());
+        if (reply == null) HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(raw);
+        else replies.refuse(raw, reply);
     }
 
     private void route(HttpServerRequest raw) {

@@ -1,6 +1,9 @@
 package dev.attune.http;
 
+import dev.attune.model.ErrorCode;
 import dev.attune.model.tls.TlsIdentity;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.KeyCertOptions;
@@ -8,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP library's options for sizes, timeouts and TLS. */
 final class ListenerOptions {
@@ -60,6 +64,24 @@ final class ListenerOptions {
                 .setSslHandshakeTimeout(10)
                 .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS)
                 .setKeyCertOptions(readKeys(options.tls().get()));
+    }
+
+    /** Returns the response to a request that the decoder has refused for its size; null for another cause. */
+    static @Nullable Reply explainLimit(@Nullable Throwable cause) {
+        if (cause instanceof TooLongHttpLineException)
+            return Problems.reply(
+                    414,
+                    ErrorCode.TOO_LARGE,
+                    "URL: too long (expected: <= " + URL_BYTES_MAX
+                            + " bytes, including a message, in which a Chinese character takes 9)",
+                    "Shorten the message or the query.");
+        if (cause instanceof TooLongHttpHeaderException)
+            return Problems.reply(
+                    431,
+                    ErrorCode.TOO_LARGE,
+                    "headers: too large (expected: <= " + HEADER_BYTES_MAX + " bytes)",
+                    "Send fewer headers.");
+        return null;
     }
 
     static KeyCertOptions readKeys(HttpOptions.Tls tls) throws IOException {

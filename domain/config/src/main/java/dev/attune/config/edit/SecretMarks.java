@@ -128,7 +128,7 @@ public final class SecretMarks {
 
     private static InvalidDocumentException suggestFormat(
             InvalidDocumentException failure, String file, Format format) {
-        return format.isAllowedFor(file)
+        return format.isAllowedFor(file) && !failure.problem().equals(InvalidDocumentException.BUILD_PLACEHOLDER)
                 ? failure.and("to store the file as it is, without keys, set its format: --format " + format.word()
                         + " (an option of attune put and attune file settings), or in a folder's attune.json")
                 : failure;

@@ -5,6 +5,10 @@ import dev.attune.model.ErrorCode;
 
 /** Thrown when content has invalid syntax or exceeds a limit. It gives the position. An unchanged retry fails again. */
 public final class InvalidDocumentException extends AttuneException {
+    /** The problem of a YAML file that a build has not filtered. Storing it in another format would not help. */
+    public static final String BUILD_PLACEHOLDER =
+            "@ cannot start a value (expected: the real value instead of a build placeholder such as @name@, or the value in quotes)";
+
     private final int line;
     private final int column;
     private final String problem;

@@ -76,6 +76,8 @@ final class YamlDocument {
         } catch (MarkedYAMLException e) {
             TextPosition place = e.getProblemMark() == null ? new TextPosition(0, 0) : place(e.getProblemMark());
             String problem = firstLine(e.getProblem() == null ? e.getMessage() : e.getProblem());
+            if (problem.startsWith("found character '@'"))
+                throw place.invalid(InvalidDocumentException.BUILD_PLACEHOLDER);
             // The name of the alias may be a password.
             throw place.invalid(
                     problem.startsWith("found undefined alias")

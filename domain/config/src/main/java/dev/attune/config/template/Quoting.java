@@ -18,6 +18,7 @@ enum Quoting {
     HAPROXY,
     NGINX,
     POSTGRESQL,
+    PROPERTIES,
     XML,
     URL;
 
@@ -30,7 +31,7 @@ enum Quoting {
         throw new MustacheException("cannot quote for " + word + " (expected: " + known.toLowerCase(Locale.ROOT) + ")");
     }
 
-    /** Returns the value as one string of this syntax. XML and URLs are escaped, and get no quotes. */
+    /** Returns the value as one string of this syntax. Properties, XML and URLs are escaped, and get no quotes. */
     String quote(String value) {
         if (this == HAPROXY && (value.contains("\n") || value.contains("\r")))
             throw new MustacheException("a value with a line break cannot be quoted for haproxy");
@@ -46,9 +47,25 @@ enum Quoting {
                         .replace("<", "&lt;")
                         .replace(">", "&gt;")
                         .replace("\"", "&quot;")
-                        .replace("'", "&apos;");
+                        .replace("'", "&apos;")
+                        .replace("\t", "&#9;")
+                        .replace("\n", "&#10;")
+                        .replace("\r", "&#13;");
+            case PROPERTIES -> escapeProperty(value);
             case URL -> percentEncode(value);
         };
+    }
+
+    /** The result is ASCII, because programs read this format in either ISO 8859-1 or UTF-8. It is valid as a key too. */
+    private static String escapeProperty(String value) {
+        StringBuilder escaped = new StringBuilder();
+        for (int i = 0; i < value.length(); i++) {
+            char each = value.charAt(i);
+            if (each < ' ' || each > '~')
+                escaped.append("\\u").append(HexFormat.of().toHexDigits(each));
+            else escaped.append("\\ =:#!".indexOf(each) >= 0 ? "\\" : "").append(each);
+        }
+        return escaped.toString();
     }
 
     private static String percentEncode(String value) {

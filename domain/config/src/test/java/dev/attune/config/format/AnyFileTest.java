@@ -102,6 +102,13 @@ a.xml | <!DOCTYPE c SYSTEM "missing.dtd"><c a="&e;"/>
     }
 
     @Test
+    void buildPlaceholder_isNamed() {
+        assertThatThrownBy(() -> SecretMarks.encrypt("a.yaml", Bytes.utf8("active: @profiles.active@"), value -> value))
+                .hasMessageContaining("build placeholder")
+                .hasMessageNotContaining("--format");
+    }
+
+    @Test
     void storedForms_areStable() {
         String edit = "{\"application\":\"a\",\"base\":1,\"cluster\":\"c\",\"delete\":false,\"file\":\"f\"";
         assertThat(Records.write(new ChangeEdit("a", "c", "f", false, 1)).toUtf8())

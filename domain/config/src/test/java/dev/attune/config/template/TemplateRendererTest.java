@@ -8,10 +8,13 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MergedKeys;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +102,16 @@ final class TemplateRendererTest {
         assertThat(render("{{#users.*}}{{-key | shell}}{{. | yaml}}{{db.host | shell}}{{/users.*}}{{no? | json}}"))
                 .isEqualTo("'ann'\"x\"'h''bob'\"y\"'h'\"\"");
         assertThatThrownBy(() -> render("{{db.hots | json}}")).hasMessageContaining("no key db.hots");
+    }
+
+    @Test
+    void quotedValue_survivesPropertiesAndXmlAttributes() throws IOException {
+        String value = " #a=b:c\\d\t\r\n!é中😀 \\";
+        Properties read = new Properties();
+        read.load(new ByteArrayInputStream((Quoting.PROPERTIES.quote(value) + "=" + Quoting.PROPERTIES.quote(value))
+                .getBytes(StandardCharsets.UTF_8)));
+        assertThat(read).isEqualTo(Map.of(value, value));
+        assertThat(Quoting.XML.quote("a\tb\r\n")).isEqualTo("a&#9;b&#13;&#10;");
     }
 
     @Test

@@ -39,5 +39,11 @@ spec:
             {{- /* The upload gets neither the token nor the keys. */}}
             {{- $mounts := concat (list (dict "name" "backup" "mountPath" "/backup") (dict "name" "upload-tmp" "mountPath" "/tmp")) ($offsite.upload.volumeMounts | default list) }}
             {{- $defaults := dict "name" "upload" "securityContext" (include "attune.containerSecurityContext" . | fromJson) }}
-            - {{ set (mergeOverwrite $defaults $offsite.upload) "volumeMounts" $mounts | toJson }}
+            {{- /* Cloud CLIs cache credentials in their home, and only /tmp is writable. A mount may be meant for the image's own home. */}}
+            {{- $env := $offsite.upload.env | default list }}
+            {{- $ownHome := false }}
+            {{- range $env }}{{ if eq .name "HOME" }}{{ $ownHome = true }}{{ end }}{{ end }}
+            {{- range $mounts }}{{ if regexMatch "^/(root|home)(/|$)|/[.]" .mountPath }}{{ $ownHome = true }}{{ end }}{{ end }}
+            {{- if not $ownHome }}{{ $env = prepend $env (dict "name" "HOME" "value" "/tmp") }}{{ end }}
+            - {{ mergeOverwrite $defaults $offsite.upload (dict "volumeMounts" $mounts "env" $env) | toJson }}
 {{- end }}

@@ -89,6 +89,7 @@ final class KubernetesTest {
                 .contains("attune@" + digest, "\"team\":\"platform\"", "priorityClassName: \"critical\"")
                 .contains("type: LoadBalancer", "serviceAccountName: \"own\"", "kind: NetworkPolicy", "kind: CronJob")
                 .contains("{\"labelSelector\":{\"matchLabels\":{\"app\":\"attune\"}},\"topologyKey\":\"zone\"}")
+                .contains("{\"name\":\"HOME\",\"value\":\"/tmp\"}")
                 .doesNotContain("runAsUser", "kind: ServiceAccount");
         assertThat(render("podLabels.app=other")).doesNotContain("\"app\":\"other\"", "app: other");
     }

@@ -1,11 +1,13 @@
 package dev.attune.access;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,24 +15,38 @@ import org.jspecify.annotations.Nullable;
  * captures one name. A name has no {@code *}, {@code /} or {@code :}, so it cannot widen the grant into which it is filled.
  */
 public final class ClaimPatterns {
+    private static final int MATCHES_MAX = 200;
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([A-Za-z][A-Za-z0-9_-]*)}");
     private static final Pattern WILDCARD_OR_PLACEHOLDER = Pattern.compile("\\*|" + PLACEHOLDER.pattern());
 
     private ClaimPatterns() {}
 
     /**
-     * Returns the captured names if each claim matches its pattern. A placeholder that occurs twice must capture the same name.
+     * Returns the captured names for each way in which all claims match their patterns. A list matches by any of its elements.
+     * A placeholder that occurs twice must capture the same name.
      *
      * @param patterns by the name of the claim, in which dots lead into objects
      */
-    public static Optional<Map<String, String>> match(Map<String, String> patterns, Map<String, ?> claims) {
-        Map<String, String> captured = new TreeMap<>();
+    public static Set<Map<String, String>> match(Map<String, String> patterns, Map<String, ?> claims) {
+        Set<Map<String, String>> matches = Set.of(Map.of());
         for (Map.Entry<String, String> each : patterns.entrySet()) {
-            Object value = find(claims, each.getKey());
-            boolean scalar = value instanceof String || value instanceof Number || value instanceof Boolean;
-            if (!scalar || !capture(each.getValue(), String.valueOf(value), captured)) return Optional.empty();
+            Set<Map<String, String>> extended = new LinkedHashSet<>();
+            for (String value : listScalars(find(claims, each.getKey())))
+                for (Map<String, String> earlier : matches) {
+                    Map<String, String> captured = new TreeMap<>(earlier);
+                    if (extended.size() < MATCHES_MAX && capture(each.getValue(), value, captured))
+                        extended.add(captured);
+                }
+            matches = extended;
         }
-        return Optional.of(captured);
+        return matches;
+    }
+
+    private static List<String> listScalars(@Nullable Object claim) {
+        Stream<?> values = claim instanceof List<?> list ? list.stream() : Stream.ofNullable(claim);
+        return values.filter(each -> each instanceof String || each instanceof Number || each instanceof Boolean)
+                .map(Object::toString)
+                .toList();
     }
 
     private static boolean capture(String pattern, String value, Map<String, String> captured) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param token the bearer token; null for none
  * @param tokenOrigin where the token was found, for messages; empty without a token
  * @param tokenFile the file that the token came from; null if it came from elsewhere
+ * @param identity the job that renews the token; null if it came from elsewhere
  * @param authority the CA certificates in PEM to trust for {@code https}; null for the JDK's default
  * @param timeout the timeout of one whole call, across all endpoints
  */
@@ -25,6 +26,7 @@ public record Connection(
         @Nullable String token,
         String tokenOrigin,
         @Nullable Path tokenFile,
+        @Nullable GitHubIdentity identity,
         @Nullable Path authority,
         Duration timeout) {
     public Connection {
@@ -39,11 +41,12 @@ public record Connection(
             String tokenOrigin,
             @Nullable Path authority,
             Duration timeout) {
-        this(endpoints, token, tokenOrigin, null, authority, timeout);
+        this(endpoints, token, tokenOrigin, null, null, authority, timeout);
     }
 
-    /** Returns the token that its file holds now, so that a long-running command follows a rotation. */
+    /** Returns the present token of its file or job, so that a long-running command follows a rotation. */
     public @Nullable String readToken() {
+        if (identity != null) return identity.readToken();
         // A pipe can be read only once.
         if (tokenFile == null || !Files.isRegularFile(tokenFile)) return token;
         try {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the connection to use. For both the endpoints and the token, the first of these sources wins: the flag, the
- * environment ({@code ATTUNE_ENDPOINTS}, {@code ATTUNE_TOKEN}, {@code ATTUNE_TOKEN_FILE}, {@code ATTUNE_CA_FILE}), a
+ * environment ({@code ATTUNE_ENDPOINTS}, {@code ATTUNE_TOKEN}, {@code ATTUNE_TOKEN_FILE},
+ * {@code ATTUNE_GITHUB_AUDIENCE}, {@code ATTUNE_CA_FILE}), a
  * login, the user's configuration file ({@code ~/.config/attune/config}: {@code endpoints=}, {@code token=},
  * {@code token-file=}, {@code ca-file=}), and the defaults of a local node. A token is never taken from the command
  * line, where every local user could read it.
@@ -99,6 +100,7 @@ public final class ConnectionSettings {
                 token == null ? null : token.text,
                 token == null ? "" : token.origin,
                 token == null ? null : token.file,
+                token == null ? null : token.identity,
                 authority(authorityFlag, file),
                 timeout);
     }
@@ -112,9 +114,9 @@ public final class ConnectionSettings {
     }
 
     /** A token and where it was found. */
-    private record Token(String text, String origin, @Nullable Path file) {
+    private record Token(String text, String origin, @Nullable Path file, @Nullable GitHubIdentity identity) {
         static Token of(String text, String origin) {
-            return new Token(TextFile.secret("the token in " + origin, text), origin, null);
+            return new Token(TextFile.secret("the token in " + origin, text), origin, null, null);
         }
     }
 
@@ -124,6 +126,10 @@ public final class ConnectionSettings {
         if (given != null && !given.isBlank()) return Token.of(given, "the variable ATTUNE_TOKEN");
         String path = environment.get("ATTUNE_TOKEN_FILE");
         if (path != null && !path.isBlank()) return readToken(Path.of(path));
+        if (!environment.getOrDefault(GitHubIdentity.AUDIENCE, "").isBlank()) {
+            GitHubIdentity job = new GitHubIdentity(environment);
+            return new Token(job.readToken(), "this GitHub Actions job", null, job);
+        }
         if (Files.isReadable(loginFile(nodes))) return readToken(loginFile(nodes));
         String saved = file.getProperty("token");
         if (saved != null && !saved.isBlank())
@@ -162,7 +168,7 @@ public final class ConnectionSettings {
     private static Token readToken(Path path) {
         try {
             return new Token(
-                    TextFile.secret("token file: " + path, Files.readAllBytes(path)), "the file " + path, path);
+                    TextFile.secret("token file: " + path, Files.readAllBytes(path)), "the file " + path, path, null);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException("token file: there is no file " + path, e);
         } catch (IOException e) {

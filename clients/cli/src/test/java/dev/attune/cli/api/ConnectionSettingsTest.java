@@ -142,7 +142,13 @@ final class ConnectionSettingsTest {
     void tokenFile_isReadAgainAfterARotation(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("token"), "first");
         var connection = new Connection(
-                List.of(URI.create("http://127.0.0.1:7420")), "first", "the file", file, null, Duration.ofSeconds(1));
+                List.of(URI.create("http://127.0.0.1:7420")),
+                "first",
+                "the file",
+                file,
+                null,
+                null,
+                Duration.ofSeconds(1));
 
         Files.writeString(file, "second\r\n");
 

@@ -3,6 +3,7 @@ package dev.attune.server.login;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
+import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
@@ -16,6 +17,7 @@ import java.security.Key;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A workload's JSON Web Token. Its claims count only after {@link #isSignedBy}. Every refusal is an {@link IdentityTokenException}. */
@@ -53,7 +55,10 @@ record IdentityToken(SignedJWT jwt, JWTClaimsSet claims) {
 
     private List<Key> select(TrustRule.IssuerKeys keys) {
         try {
-            var source = new ImmutableJWKSet<SecurityContext>(JWKSet.parse(keys.jwks()));
+            List<JWK> all = new ArrayList<>(JWKSet.parse(keys.jwks()).getKeys());
+            if (keys.externalJwks() != null)
+                all.addAll(JWKSet.parse(keys.externalJwks()).getKeys());
+            var source = new ImmutableJWKSet<SecurityContext>(new JWKSet(all));
             return new JWSVerificationKeySelector<>(jwt.getHeader().getAlgorithm(), source)
                     .selectJWSKeys(jwt.getHeader(), null);
         } catch (ParseException | JOSEException e) {
@@ -68,7 +73,8 @@ record IdentityToken(SignedJWT jwt, JWTClaimsSet claims) {
         Instant expiry = claims.getExpirationTime().toInstant();
         if (!now.isBefore(expiry))
             throw new IdentityTokenException(
-                    "expired at " + expiry + ". Give it as a token file, which is read again when it is renewed");
+                    "expired at " + expiry
+                            + ". Clients follow a token file that is renewed. On GitHub Actions, set ATTUNE_GITHUB_AUDIENCE instead");
         if (claims.getNotBeforeTime() != null
                 && claims.getNotBeforeTime().toInstant().isAfter(now.plus(CLOCK_SKEW)))
             throw new IdentityTokenException(

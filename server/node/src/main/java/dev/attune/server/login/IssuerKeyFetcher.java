@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Fetches the public keys of an issuer of identity tokens. Thread-safe; blocks. */
 public final class IssuerKeyFetcher {
@@ -57,7 +58,18 @@ public final class IssuerKeyFetcher {
         http.setHeaders(Map.of("Authorization", List.of("Bearer " + token), "Accept", List.of("*/*")));
         String base = withoutSlash(api.url().toString());
         String name = readMember(JSONObjectUtils.parse(get(http, base + DISCOVERY)), "issuer");
-        return toKeys(name, get(http, base + "/openid/v1/jwks"));
+        String own = toKeys(name, get(http, base + "/openid/v1/jwks")).jwks();
+        return new TrustRule.IssuerKeys(name, own, fetchExternal(name));
+    }
+
+    /** A managed cluster may list its signing key only at its public issuer. Returns null if that cannot be read, as in a closed network. */
+    private static @Nullable String fetchExternal(String name) {
+        if (!name.startsWith("http") || name.startsWith("https://kubernetes.default")) return null;
+        try {
+            return fetchFromUrl(new TrustRule.Issuer(name, "", "")).jwks();
+        } catch (IOException | ParseException | IllegalArgumentException e) {
+            return null;
+        }
     }
 
     private static TrustRule.IssuerKeys fetchFromUrl(TrustRule.Issuer issuer) throws IOException, ParseException {

@@ -32,6 +32,7 @@ final class TestIssuer implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private volatile ECKey key = generateKey();
     private volatile boolean down;
+    private volatile String kubernetesName = KUBERNETES_NAME;
 
     TestIssuer() throws IOException, JOSEException {
         server.createContext("/", this::respond);
@@ -51,7 +52,7 @@ final class TestIssuer implements AutoCloseable {
                 ? new JWKSet(key).toJSONObject()
                 : Map.of(
                         "issuer",
-                        kubernetes ? KUBERNETES_NAME : url(),
+                        kubernetes ? kubernetesName : url(),
                         "jwks_uri",
                         url() + (kubernetes ? "/unusable" : "/jwks"));
         byte[] body = JSONObjectUtils.toJSONString(document).getBytes(StandardCharsets.UTF_8);
@@ -66,6 +67,10 @@ final class TestIssuer implements AutoCloseable {
 
     void replaceKey() throws JOSEException {
         key = generateKey();
+    }
+
+    void setKubernetesName(String name) {
+        kubernetesName = name;
     }
 
     void setDown(boolean isDown) {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -88,6 +89,21 @@ final class WorkloadIdentityTest {
         assertThat(read(issuer.sign("system:serviceaccount:prod:billing", Map.of()))
                         .statusCode())
                 .isEqualTo(404);
+    }
+
+    @Test
+    void listClaim_matchesByEachElement() throws Exception {
+        put(
+                RULE,
+                """
+                {"issuer": "%s", "subject": "job", "claims": {"groups_direct": "acme/{app}"},
+                 "grants": [{"application": "{app}", "verbs": ["read"]}]}"""
+                        .formatted(issuer.url()));
+
+        assertThat(read(issuer.sign("job", Map.of("groups_direct", List.of("other", "acme/billing", "acme/orders"))))
+                        .statusCode())
+                .isEqualTo(200);
+        assertRefused(issuer.sign("job", Map.of("groups_direct", List.of("other"))), "differs in groups_direct");
     }
 
     @Test
@@ -164,6 +180,21 @@ final class WorkloadIdentityTest {
         assertThat(read(issuer.sign(ORDERS, Map.of("iss", TestIssuer.KUBERNETES_NAME)))
                         .statusCode())
                 .isEqualTo(200);
+
+        // A managed cluster, whose signing key is listed only at its public issuer.
+        try (TestIssuer external = new TestIssuer()) {
+            issuer.setKubernetesName(external.url());
+            node.call("DELETE", RULE, node.administrator(), "");
+            put(RULE, PODS.formatted("kubernetes"));
+            String pod = external.sign(ORDERS, Map.of());
+            assertThat(read(pod).statusCode()).isEqualTo(200);
+
+            external.setDown(true);
+            issuer.replaceKey();
+            assertThat(read(issuer.sign(ORDERS, Map.of("iss", external.url()))).statusCode())
+                    .isEqualTo(200);
+            assertThat(read(pod).statusCode()).isEqualTo(200);
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives permissions to the holders of an issuer's identity tokens. Stored under {@code \0trust/rule/<name>}. The grants and groups may
@@ -52,17 +53,54 @@ public record TrustRule(
      * The public keys that an issuer listed last. Stored under {@code \0trust/keys/<hash of the Issuer>}.
      *
      * @param name the {@code iss} claim of its tokens
+     * @param externalJwks the keys that a Kubernetes cluster publishes at that name; null if none were fetched
      */
-    public record IssuerKeys(String name, String jwks) {}
+    public record IssuerKeys(String name, String jwks, @Nullable String externalJwks) {
+        public IssuerKeys(String name, String jwks) {
+            this(name, jwks, null);
+        }
+
+        /** Returns these keys, with the earlier external ones if their server is down. */
+        IssuerKeys retainExternal(@Nullable IssuerKeys earlier) {
+            return externalJwks == null && earlier != null && earlier.name.equals(name)
+                    ? new IssuerKeys(name, jwks, earlier.externalJwks)
+                    : this;
+        }
+    }
 
     /** Returns what a verified token may do; empty if its claims do not match. */
     Optional<Scope> findScope(Map<String, ?> tokenClaims) {
         try {
-            return ClaimPatterns.match(claims, tokenClaims).map(this::fill);
+            List<Scope> scopes = ClaimPatterns.match(claims, tokenClaims).stream()
+                    .map(this::fill)
+                    .toList();
+            if (scopes.isEmpty()) return Optional.empty();
+            return Optional.of(new Scope(
+                    scopes.stream()
+                            .flatMap(each -> each.grants().stream())
+                            .distinct()
+                            .toList(),
+                    scopes.stream()
+                            .flatMap(each -> each.groups().stream())
+                            .distinct()
+                            .toList(),
+                    scopes.stream()
+                            .flatMap(each -> each.keys().stream())
+                            .distinct()
+                            .toList()));
         } catch (IllegalArgumentException e) {
             // A captured name is too long for a grant, or is no valid group name.
             return Optional.empty();
         }
+    }
+
+    /** Returns the names of the claims that do not match their patterns. */
+    List<String> listMismatches(Map<String, ?> tokenClaims) {
+        return claims.entrySet().stream()
+                .filter(each ->
+                        ClaimPatterns.match(Map.ofEntries(each), tokenClaims).isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private Scope fill(Map<String, String> names) {

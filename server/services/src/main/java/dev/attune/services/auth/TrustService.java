@@ -94,8 +94,11 @@ public final class TrustService {
 
     /** Fetches an issuer's keys, and stores them if they have changed. */
     public TrustRule.IssuerKeys refresh(TrustRule.Issuer issuer) {
-        TrustRule.IssuerKeys keys = fetcher.apply(issuer);
-        if (!keys.equals(Futures.await(read(ReadLevel.STALE)).keys().get(issuer)))
+        TrustRule.IssuerKeys fetched = fetcher.apply(issuer);
+        TrustRule.IssuerKeys stored =
+                Futures.await(read(ReadLevel.STALE)).keys().get(issuer);
+        TrustRule.IssuerKeys keys = fetched.retainExternal(stored);
+        if (!keys.equals(stored))
             store.runWithoutListLimit(new Operation.Txn(
                     List.of(), List.of(Operation.Put.of(keysKey(issuer), Records.write(keys))), List.of()));
         return keys;

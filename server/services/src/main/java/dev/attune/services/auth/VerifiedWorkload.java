@@ -3,7 +3,9 @@ package dev.attune.services.auth;
 import dev.attune.access.Principal;
 import dev.attune.config.record.Excerpts;
 import dev.attune.http.IdentityTokenException;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,8 +49,17 @@ public record VerifiedWorkload(
             throw new IdentityTokenException(
                     "has the audience " + audiences + " (expected: " + String.join(" or ", expected) + ")");
         if (scopes.isEmpty())
-            throw new IdentityTokenException(
-                    "of " + subject + " matches the subject and claims of no trust rule. List them: attune trust list");
+            throw new IdentityTokenException("of " + subject + " matches the subject and claims of no trust rule"
+                    + describeNearest(rulesOfIssuer.values()) + ". List them: attune trust list");
         return scopes;
+    }
+
+    private String describeNearest(Collection<TrustRule> rules) {
+        return rules.stream()
+                .map(rule -> rule.listMismatches(claims))
+                .filter(names -> !names.isEmpty() && !names.contains(TrustRule.SUBJECT))
+                .min(Comparator.comparingInt(List::size))
+                .map(names -> " (the nearest differs in " + String.join(", ", names) + ")")
+                .orElse("");
     }
 }

@@ -66,6 +66,7 @@ final class RolloutView {
                             .forEach(context.terminal()::say);
                 return exitCode(progress.phase());
             } catch (AttuneException e) {
+                if (e.code() == ErrorCode.UNAUTHENTICATED && (!lines || !last.isEmpty())) throw describeOpenOutcome(e);
                 // The cluster is briefly unavailable during a leader election, but the rollout continues.
                 boolean retryable = e.code().retry() == ErrorCode.Retry.SAFE;
                 if (!retryable) throw e;
@@ -76,6 +77,16 @@ final class RolloutView {
                 Thread.sleep(RETRY_MILLIS);
             }
         }
+    }
+
+    private AttuneException describeOpenOutcome(AttuneException cause) {
+        String arguments = path.toString().replaceFirst(".*/([^/]+)/rollouts/", "$1 ");
+        return new AttuneException(
+                ErrorCode.OUTCOME_UNKNOWN,
+                cause.getMessage()
+                        + "\nThe outcome is open: the rollout continues on the server. Run: attune rollout watch "
+                        + arguments,
+                cause);
     }
 
     /** Returns the exit code for the final phase of a rollout. The numbers are those of {@code ExitCode}. */

@@ -27,7 +27,7 @@ public final class CommandContext {
     private final Map<String, String> environment;
     private final Path workingDirectory;
     private final LevelLookup level;
-    private volatile @Nullable Connection pipedConnection;
+    private volatile @Nullable Connection cachedConnection;
     private volatile boolean foundNothing;
 
     public CommandContext(
@@ -42,7 +42,7 @@ public final class CommandContext {
     /** Returns a context that prints to another terminal. */
     public CommandContext withTerminal(Terminal other) {
         var copy = new CommandContext(options, other, environment, workingDirectory);
-        copy.pipedConnection = pipedConnection;
+        copy.cachedConnection = cachedConnection;
         return copy;
     }
 
@@ -65,8 +65,8 @@ public final class CommandContext {
 
     /** Returns the addresses and the token of this run. */
     public Connection connection() {
-        Connection piped = pipedConnection;
-        if (piped != null) return piped;
+        Connection cached = cachedConnection;
+        if (cached != null) return cached;
         if (options.timeoutSeconds < 1) {
             throw new IllegalArgumentException("--timeout: " + options.timeoutSeconds + " (expected: >= 1)");
         }
@@ -76,8 +76,9 @@ public final class CommandContext {
                         options.tokenFile,
                         options.authority,
                         Duration.ofSeconds(options.timeoutSeconds));
-        // A pipe can be read only once.
-        if (resolved.tokenFile() != null && !Files.isRegularFile(resolved.tokenFile())) pipedConnection = resolved;
+        // A pipe can be read only once, and a job's token takes a request.
+        if (resolved.identity() != null || (resolved.tokenFile() != null && !Files.isRegularFile(resolved.tokenFile())))
+            cachedConnection = resolved;
         return resolved;
     }
 

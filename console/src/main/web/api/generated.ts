@@ -1154,6 +1154,8 @@ export interface components {
             base64?: string;
             /** @description Patterns of the keys that are not taken from another environment. */
             environmentKeys?: string[];
+            /** @description The format that the import declares; the stored one if absent. */
+            format?: string;
         };
         ImportCheckResponse: {
             files: components["schemas"]["ImportCheckResponseEntry"][];

@@ -59,6 +59,7 @@ async function toDrafts(
       cluster,
       file,
       base64: toBase64(content),
+      format: existing.has(filePath(locate(env, { application: application ?? "", cluster, file }))) ? undefined : settings?.format,
     })),
   };
   const checked = await call<ImportCheckResponse>("POST", api`envs/${env}/import/check`, { body });
@@ -67,9 +68,7 @@ async function toDrafts(
       const { content, settings: own } = files[i]!;
       const file = locate(env, name);
       const settings = own && !existing.has(filePath(file)) ? { before, after: { ...before, ...own } } : undefined;
-      // This check parses by the suffix. The dry run validates a file with a declared format.
-      if (problem && (!(settings?.after ?? before).format || content.text.includes("{sealed:")))
-        return [`${fileLabel(file)}: ${localize(problem)}`];
+      if (problem) return [`${fileLabel(file)}: ${localize(problem)}`];
       if (state === "same") return [];
       return [
         {

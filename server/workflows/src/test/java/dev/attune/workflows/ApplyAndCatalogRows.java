@@ -8,6 +8,7 @@ import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
+import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
@@ -44,6 +45,10 @@ final class ApplyAndCatalogRows {
                 "ApplyService.findSource/2",
                 Set.of(Verb.READ),
                 by -> apply.findSource(by, new Coordinate("prod", "orders", "default", "a.yaml")));
+        matrix.row(
+                "ApplyService.checkImport/3",
+                edit,
+                by -> apply.checkImport(by, "prod", new ImportCheckRequest(null, List.of())));
         matrix.row("ApplyService.read/2", Set.of(Verb.READ), by -> apply.read(by, source));
         matrix.row("ApplyService.compare/3", edit, by -> apply.compare(by, source, new DriftRequest(null, List.of())));
         matrix.row(

@@ -4,7 +4,6 @@ import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.promotion.PromoteRequest;
-import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
@@ -24,7 +23,6 @@ import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.RolloutNode;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.search.FileSearch;
-import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.transfer.EnvironmentExporter;
@@ -121,12 +119,7 @@ final class WorkflowPermissionsTest {
         matrix.row("OverviewService.of/1", Permission.KNOWN, overview::of);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());
-        bulk(new BulkFileService(
-                files.reader(),
-                new SettingsService(reads, audit),
-                Secrets.none(),
-                retention,
-                new SecretReadLog(reads, audit)));
+        bulk(new BulkFileService(files.reader(), new SettingsService(reads, audit), retention));
     }
 
     private void promotions(FileServices files, SettingsService settings, ChangeService changes) {
@@ -146,14 +139,14 @@ final class WorkflowPermissionsTest {
         FileSearch.Criteria sought =
                 new FileSearch.Criteria("a", Optional.of("prod"), Optional.empty(), Optional.empty(), Optional.empty());
         EnvironmentExporter.Criteria exported = new EnvironmentExporter.Criteria("prod", Optional.empty(), false);
-        ImportCheckRequest body = new ImportCheckRequest(null, List.of());
+
         matrix.row("BulkFileService.search/2", Permission.KNOWN, by -> bulk.search(by, sought));
         matrix.row(
                 "BulkFileService.export/3",
                 Set.of(Verb.READ),
                 by -> bulk.export(
                         by, exported, MemoryBudget.ofHeap().responses().reservation()));
-        matrix.row("BulkFileService.checkImport/3", Set.of(Verb.EDIT), by -> bulk.checkImport(by, "prod", body));
+
         matrix.row("BulkFileService.purge/4", Set.of(Verb.ADMIN), by -> bulk.purge(by, FILE, 1, ""));
         matrix.row("BulkFileService.findExposed/2", Set.of(Verb.READ), by -> bulk.findExposed(by, FILE));
         matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> bulk.retain(by, "prod"));

@@ -11,19 +11,26 @@ import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
 import dev.attune.api.changes.ChangeInfo;
+import dev.attune.api.changes.ChangeList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.DryRunVotes;
+import dev.attune.config.change.CommitAuthors;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.Names;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /** The routes of one source. */
 public final class SourceClient {
+    private static final int CHANGES_PER_PAGE = 20;
+    private static final int PAGES_MAX = 25;
+
     private final ApiClient client;
     private final String environment;
     private final String name;
@@ -103,6 +110,27 @@ public final class SourceClient {
                         && client.delivery().isPresent()
                 ? readChange(change.id())
                 : change;
+    }
+
+    /** Returns the Git commit of the latest released change that has one and edits one of these paths. */
+    public Optional<String> findReleasedCommit(Set<String> paths) {
+        ApiPath first = ApiPath.environment(environment)
+                .resolve("changes")
+                .query("state", "RELEASED")
+                .query("limit", CHANGES_PER_PAGE);
+        ApiPath next = first;
+        for (int pages = 0; pages < PAGES_MAX; pages++) {
+            ChangeList page = client.get(next, ChangeList.class).body();
+            Optional<String> commit = page.changes().stream()
+                    .filter(change -> change.edits().stream()
+                            .anyMatch(edit ->
+                                    paths.contains(edit.application() + "/" + edit.cluster() + "/" + edit.file())))
+                    .flatMap(change -> CommitAuthors.findApplied(change.message()).stream())
+                    .findFirst();
+            if (commit.isPresent() || page.before() == null) return commit;
+            next = first.query("before", page.before());
+        }
+        return Optional.empty();
     }
 
     /** Returns the current state of a change. */

@@ -78,11 +78,6 @@ public final class GitBranch implements AutoCloseable {
             return truncate(message.lines().findFirst().orElse(""));
         }
 
-        /** Returns the message of a release that this commit causes. The server finds the author in it. */
-        public String describe() {
-            return subject() + "\n\n" + truncate(author) + ", commit " + id;
-        }
-
         private static String truncate(String text) {
             return text.substring(0, Math.min(text.length(), LENGTH_MAX));
         }
@@ -115,6 +110,11 @@ public final class GitBranch implements AutoCloseable {
 
     private Commit describe(ObjectId id) throws IOException {
         return Commit.of(clone.parseCommit(id));
+    }
+
+    /** Returns the history of a folder, which is empty or ends with a slash. */
+    public GitHistory history(Commit commit, String folder) {
+        return new GitHistory(clone.getDirectory().toPath(), commit, folder);
     }
 
     /** Returns the files of a commit. */

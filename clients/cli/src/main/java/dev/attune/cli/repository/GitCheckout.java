@@ -19,18 +19,18 @@ import org.eclipse.jgit.treewalk.TreeWalk;
 public final class GitCheckout {
     private GitCheckout() {}
 
-    /** Returns the checked-out commit, if the folder is exactly as that commit has it. */
-    public static Optional<GitBranch.Commit> findCommit(Path folder) throws IOException {
+    /** Returns the history of the checked-out commit, if the folder is exactly as that commit has it. */
+    public static Optional<GitHistory> findHistory(Path folder) throws IOException {
         Path real = folder.toRealPath();
         Path root = real;
         while (root != null && !Files.exists(root.resolve(".git"))) root = root.getParent();
         if (root == null) return Optional.empty();
-        return WorkTree.findCommit(root, root.relativize(real).toString().replace('\\', '/'));
+        return WorkTree.findHistory(root, root.relativize(real).toString().replace('\\', '/'));
     }
 
     /** A class of its own, so that a folder outside of a work tree does not load JGit and verify its signature. */
     private static final class WorkTree {
-        static Optional<GitBranch.Commit> findCommit(Path root, String path) {
+        static Optional<GitHistory> findHistory(Path root, String path) {
             try (Repository repository =
                     new FileRepositoryBuilder().setWorkTree(root.toFile()).build()) {
                 ObjectId head = repository.resolve(Constants.HEAD);
@@ -43,7 +43,11 @@ public final class GitCheckout {
                     }
                     status.addPath(path);
                 }
-                return status.call().isClean() ? Optional.of(GitBranch.Commit.of(commit)) : Optional.empty();
+                if (!status.call().isClean()) return Optional.empty();
+                return Optional.of(new GitHistory(
+                        repository.getDirectory().toPath(),
+                        GitBranch.Commit.of(commit),
+                        path.isEmpty() ? "" : path + "/"));
             } catch (IOException | GitAPIException | JGitInternalException e) {
                 // The files can be applied without a commit in their message.
                 return Optional.empty();

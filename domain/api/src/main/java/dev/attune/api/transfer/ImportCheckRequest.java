@@ -24,5 +24,6 @@ public record ImportCheckRequest(
             @Nullable String cluster,
             @Nullable String file,
             @Nullable String base64,
-            @JsonPropertyDescription("Patterns of the keys that are not taken from another environment.") @Nullable List<String> environmentKeys) {}
+            @JsonPropertyDescription("Patterns of the keys that are not taken from another environment.") @Nullable List<String> environmentKeys,
+            @JsonPropertyDescription("The format that the import declares; the stored one if absent.") @Nullable String format) {}
 }

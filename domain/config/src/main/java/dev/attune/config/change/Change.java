@@ -3,7 +3,6 @@ package dev.attune.config.change;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
-import dev.attune.model.CallerNames;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
@@ -84,7 +83,7 @@ public record Change(
     public boolean isWrittenBy(String who) {
         return Stream.of(List.of(author), coauthors, CommitAuthors.find(message))
                 .flatMap(List::stream)
-                .anyMatch(each -> CallerNames.isSame(each, who));
+                .anyMatch(each -> CommitAuthors.matches(each, who));
     }
 
     /** Returns the store key of a change. */

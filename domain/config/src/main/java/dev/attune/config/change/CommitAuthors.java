@@ -1,27 +1,60 @@
 package dev.attune.config.change;
 
+import dev.attune.model.CallerNames;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the Git authors in a message. The command line writes each as {@code Name <address>, commit ID}. */
+/**
+ * The Git commits in a message. The command line writes each author as {@code Name <address>, commit ID}. The applied commit comes
+ * first, as {@code Commit ID} if its author has only merged.
+ */
 public final class CommitAuthors {
     // A promotion joins the lines of a message with semicolons.
-    private static final Pattern COMMIT =
+    private static final Pattern AUTHOR =
             Pattern.compile("(?m)(?:^|; )([^;<\\n]*?)(?: <([^<>\\n]*)>)?, commit \\p{XDigit}{40}");
+    private static final Pattern APPLIED = Pattern.compile("\\n\\n(?:.*?, c|C)ommit (\\p{XDigit}{40})");
+    // GitHub and GitLab put the account's number before its name.
+    private static final Pattern PRIVATE_ADDRESS = Pattern.compile("(?:\\d+[+-])?([^@]+)@users\\.noreply\\..+");
+    private static final String ANY_DOMAIN = "@*";
 
     private CommitAuthors() {}
 
-    /** Returns what each author may be called as a user: the name, the address, and the local part of the address. */
+    /** Returns what the authors may be called as users. */
     public static List<String> find(String message) {
-        List<String> names = new ArrayList<>();
-        Matcher commit = COMMIT.matcher(message);
-        while (commit.find()) {
-            names.add(commit.group(1));
-            String address = commit.group(2);
-            if (address != null) names.addAll(List.of(address, address.split("@", -1)[0]));
+        return findByAuthor(message).values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns what each author may be called as a user: the name, the address, its local part, and the account at the Git host. */
+    public static Map<String, List<String>> findByAuthor(String message) {
+        Map<String, List<String>> authors = new LinkedHashMap<>();
+        Matcher author = AUTHOR.matcher(message);
+        while (author.find()) {
+            List<String> names = authors.computeIfAbsent(author.group(1), name -> new ArrayList<>(List.of(name)));
+            String address = author.group(2);
+            if (address == null) continue;
+            names.addAll(List.of(address, toLocalPart(address)));
+            Matcher account = PRIVATE_ADDRESS.matcher(address);
+            if (account.matches()) names.addAll(List.of(account.group(1), account.group(1) + ANY_DOMAIN));
         }
-        return names;
+        return authors;
+    }
+
+    /** Returns whether a name from {@link #find}, or that of a caller, means this user. */
+    public static boolean matches(String name, String user) {
+        return CallerNames.isSame(name, name.endsWith(ANY_DOMAIN) ? toLocalPart(user) + ANY_DOMAIN : user);
+    }
+
+    /** Returns the ID of the commit that was applied. */
+    public static Optional<String> findApplied(String message) {
+        return APPLIED.matcher(message).results().map(each -> each.group(1)).findFirst();
+    }
+
+    private static String toLocalPart(String address) {
+        return address.split("@", -1)[0];
     }
 }

@@ -133,8 +133,7 @@ final class ServiceWiring {
         new SettingsRoutes(settings).mount(table);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, clock, fileServices.pipeline().rolloutIndex());
-        new BulkFileRoutes(new BulkFileService(files, settings, secrets, retention, new SecretReadLog(reads, audit)))
-                .mount(table);
+        new BulkFileRoutes(new BulkFileService(files, settings, retention)).mount(table);
         leader.every(3600, "release-retention", retention::run);
         ChangeService changes = new ChangeService(reads, fileServices.pipeline(), rollouts.service(), audit, clock);
         new ChangeRoutes(changes).mount(table);

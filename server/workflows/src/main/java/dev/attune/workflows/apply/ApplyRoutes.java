@@ -14,6 +14,8 @@ import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -35,6 +37,13 @@ public final class ApplyRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
+        table.add(Route.post("/api/v1/envs/{env}/import/check", Permission.PUBLISH, "checkImport", this::checkImport)
+                .heavy()
+                .body(Route.BODY_BYTES_CAP)
+                .needs(Verb.EDIT)
+                .accepts(ImportCheckRequest.class)
+                .returns(200, ImportCheckResponse.class)
+                .summary("Reports what releasing the files would do, and changes nothing."));
         table.add(Route.get(
                         SOURCE,
                         Permission.READ,
@@ -95,5 +104,12 @@ public final class ApplyRoutes implements Routes {
 
     private static SourceRef source(Request request) {
         return FileRequests.checked(() -> new SourceRef(request.path("env"), request.path("source")));
+    }
+
+    private Reply checkImport(Request request) {
+        String environment = FileRequests.name("environment", request.path("env"));
+        ImportCheckResponse response =
+                service.checkImport(request.principal(), environment, request.json(ImportCheckRequest.class));
+        return Reply.json(200, response);
     }
 }

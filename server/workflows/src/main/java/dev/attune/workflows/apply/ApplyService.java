@@ -18,6 +18,8 @@ import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
+import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -173,6 +175,26 @@ public final class ApplyService {
         return new DriftResponse(found);
     }
 
+    /** Reports what importing these files would do. Writes only audit records. */
+    public ImportCheckResponse checkImport(Principal caller, String environment, ImportCheckRequest request) {
+        caller.require(List.of(Verb.EDIT), environment, "", "");
+        List<ImportCheckRequest.Entry> files = ApiValues.orEmpty(request.files());
+        if (files.size() > ImportPreview.FILES_MAX)
+            throw FileRequests.invalid("files: " + files.size() + " (expected: <= " + ImportPreview.FILES_MAX + ")");
+        SourceRef source = new SourceRef(environment, "import");
+        ReadLevel level = catchUp(source);
+        ImportPreview preview = new ImportPreview(
+                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from()),
+                request,
+                file -> declared.findTuned(file, level),
+                file -> secretReads.recordCopy(
+                        caller,
+                        ApiValues.orEmpty(request.from()),
+                        file.file(),
+                        file.effects().copiedSecrets()));
+        return new ImportCheckResponse(files.stream().map(preview::check).toList());
+    }
+
     /** Applies every check of a release to a series of changes. Writes nothing. */
     public DryRunResponse dryRun(Principal caller, SourceRef source, DryRunRequest request) {
         caller.require(List.of(Verb.EDIT), source.environment(), "", "");
@@ -239,7 +261,7 @@ public final class ApplyService {
 
         Delivered<SourceChange> submitted = files.isEmpty()
                 ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
-                : changes.submit(caller, source, request, files, rules.approvals() > 0 ? request.rollout() : null);
+                : changes.submit(caller, source, request, files, rules.approvals() > 0);
         for (PreparedFile each : prepared) {
             if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
             preparer.settleEmergency(each);

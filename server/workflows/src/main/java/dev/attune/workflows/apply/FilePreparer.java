@@ -223,7 +223,7 @@ final class FilePreparer {
         if (readIncoming(stored)
                 .anyMatch(text -> matcher.reuse(content, text).equals(text)
                         || matcher.reuse(declared, text).equals(text)))
-            return result.apply(DriftState.RELEASING, content);
+            return result.apply(DriftState.RELEASING, content).with(PreparedFile.Effects.of(List.of(), transfer));
         PreparedFile changed = result.apply(base == 0 ? DriftState.NEW : DriftState.CHANGED, content);
         return changed.with(findEffects(changed, format, transfer));
     }
@@ -244,7 +244,7 @@ final class FilePreparer {
         transfer.describeUnset().ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add("copies secrets of " + from + ": " + String.join(", ", transfer.copied()));
-        return new PreparedFile.Effects(warnings, transfer.copied());
+        return PreparedFile.Effects.of(warnings, transfer);
     }
 
     /** Ends the protection of the emergency values that the source has too. */

@@ -20,6 +20,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import java.util.List;
@@ -53,8 +54,13 @@ record PreparedFile(
      *
      * @param copiedSecrets the secrets whose values come from another environment
      */
-    record Effects(List<String> warnings, List<String> copiedSecrets) {
-        static final Effects NONE = new Effects(List.of(), List.of());
+    record Effects(List<String> warnings, List<String> copiedSecrets, List<String> unsetSecrets) {
+        static final Effects NONE = new Effects(List.of(), List.of(), List.of());
+
+        static Effects of(List<String> warnings, SecretTransfer transfer) {
+            return new Effects(
+                    warnings, transfer.copied(), List.copyOf(transfer.unset().keySet()));
+        }
     }
 
     PreparedFile with(Effects found) {

@@ -15,6 +15,7 @@ import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.auth.UnknownAuthors;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
@@ -42,13 +43,15 @@ final class SourceChanges {
     /** The state of a change, and the key that tracks it. Omits the edits, which can be large. */
     record Tracked(Bytes key, String id, ChangeState state) {}
 
-    /** Finds or creates the change of these files, and takes it as far as its approvals allow. They cover the rollout, if one is given. */
+    /** Finds or creates the change of these files, and takes it as far as its approvals allow. They cover the requested rollout. */
     Delivered<SourceChange> submit(
             Principal caller,
             SourceRef source,
             SourceChangeRequest request,
             List<PreparedFile> files,
-            @Nullable StartRolloutRequest rollout) {
+            boolean reviewed) {
+        StartRolloutRequest rollout = reviewed ? request.rollout() : null;
+        String message = reviewed ? UnknownAuthors.addWarning(store, request.message()) : request.message();
         Bytes edits = Records.write(files.stream().map(PreparedFile::toEdit).toList());
         String prefix = Digests.sha256(rollout == null ? edits : edits.concat(Records.write(rollout))) + "/";
         List<Tracked> tracked = list(caller, source, prefix);
@@ -61,7 +64,7 @@ final class SourceChanges {
         Change newest = matches.stream()
                 .flatMap(Optional::stream)
                 .max(Comparator.comparingLong(Change::createdMillis))
-                .orElseGet(() -> create(caller, source, prefix, addWarnings(request.message(), files), files, rollout));
+                .orElseGet(() -> create(caller, source, prefix, addWarnings(message, files), files, rollout));
         Change change = newest.state() == ChangeState.DRAFT
                 ? changes.submit(caller, source.environment(), newest.id())
                 : newest;

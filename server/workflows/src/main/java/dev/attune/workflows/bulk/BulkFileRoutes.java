@@ -5,8 +5,6 @@ import dev.attune.access.Verb;
 import dev.attune.api.files.ExposedReleases;
 import dev.attune.api.files.PurgeResponse;
 import dev.attune.api.files.RetentionResponse;
-import dev.attune.api.transfer.ImportCheckRequest;
-import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.api.transfer.SearchResponse;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
@@ -44,13 +42,7 @@ public final class BulkFileRoutes implements Routes {
                 .returns(200, "application/zip")
                 .headers(ApiHeader.FILES)
                 .summary("The current files as a zip: application/cluster/file; secret values stay sealed."));
-        table.add(Route.post("/api/v1/envs/{env}/import/check", Permission.PUBLISH, "checkImport", this::checkImport)
-                .heavy()
-                .body(Route.BODY_BYTES_CAP)
-                .needs(Verb.EDIT)
-                .accepts(ImportCheckRequest.class)
-                .returns(200, ImportCheckResponse.class)
-                .summary("Reports what releasing the files would do, and changes nothing."));
+
         table.add(Route.delete(FileRequests.FILE + "/releases/{release}", Permission.ADMIN, "purgeRelease", this::purge)
                 .needs(Verb.ADMIN)
                 .query("cluster", "cluster of the file; default when absent")
@@ -97,13 +89,6 @@ public final class BulkFileRoutes implements Routes {
                 request.query("tag"),
                 request.query("owner"));
         return Reply.json(200, service.search(request.principal(), criteria));
-    }
-
-    private Reply checkImport(Request request) {
-        String environment = FileRequests.name("environment", request.path("env"));
-        ImportCheckResponse response =
-                service.checkImport(request.principal(), environment, request.json(ImportCheckRequest.class));
-        return Reply.json(200, response);
     }
 
     private Reply export(Request request) {

@@ -5,8 +5,6 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.files.ExposedReleases;
 import dev.attune.api.files.PurgeResponse;
-import dev.attune.api.transfer.ImportCheckRequest;
-import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.api.transfer.SearchResponse;
 import dev.attune.http.Reply;
 import dev.attune.http.memory.Reservation;
@@ -14,29 +12,22 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileService;
 import dev.attune.services.retention.ReleaseRetention;
 import dev.attune.services.search.FileSearch;
-import dev.attune.services.secrets.SecretReadLog;
-import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.transfer.EnvironmentExporter;
-import dev.attune.services.transfer.ImportChecker;
 import java.util.List;
 
 /** Runs operations on many files for callers. What a caller may not read is refused or omitted. Thread-safe; blocks. */
 public final class BulkFileService {
     private final FileSearch search;
     private final EnvironmentExporter export;
-    private final ImportChecker imports;
+
     private final ReleaseRetention retention;
 
-    public BulkFileService(
-            FileService files,
-            SettingsService settings,
-            Secrets secrets,
-            ReleaseRetention retention,
-            SecretReadLog secretReads) {
+    public BulkFileService(FileService files, SettingsService settings, ReleaseRetention retention) {
+
         this.search = new FileSearch(files, settings);
         this.export = new EnvironmentExporter(files, settings);
-        this.imports = new ImportChecker(files, settings, secrets, secretReads);
+
         this.retention = retention;
     }
 
@@ -50,12 +41,6 @@ public final class BulkFileService {
     public Reply export(Principal caller, EnvironmentExporter.Criteria criteria, Reservation memory) {
         caller.require(List.of(Verb.READ), criteria.environment(), "", "");
         return export.of(caller, criteria, memory);
-    }
-
-    /** Reports what importing these files would do, and changes nothing. */
-    public ImportCheckResponse checkImport(Principal caller, String environment, ImportCheckRequest body) {
-        caller.require(List.of(Verb.EDIT), environment, "", "");
-        return imports.of(caller, environment, body);
     }
 
     /** Applies an environment's retention settings now, and returns the number of deleted releases. */

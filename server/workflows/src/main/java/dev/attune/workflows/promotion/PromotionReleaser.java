@@ -22,6 +22,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.auth.UnknownAuthors;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -64,7 +65,6 @@ final class PromotionReleaser {
     }
 
     Delivered<PromoteResponse> release(Principal caller, PromotionPlan plan, PromoteRequest request) {
-        String environment = plan.scope().to();
         if ("draft".equals(request.mode())) {
             if (request.rollout() != null)
                 throw new AttuneException(
@@ -72,10 +72,7 @@ final class PromotionReleaser {
                         "rollout: this promotion only creates a change request (expected: choose the strategy when you release the change)");
             return Delivered.atOnce(plan.toResponse("draft", create(caller, plan, request, null), null, List.of()));
         }
-        EnvironmentSettings rules = settings.environment(caller, environment)
-                .forApplications(plan.puts().stream()
-                        .map(put -> put.file().application())
-                        .toList());
+        EnvironmentSettings rules = readRules(caller, plan);
         boolean reviewed = rules.approvals() > 0;
         if (!reviewed) {
             // The release checks these too, but a refusal there would leave a change request behind.
@@ -92,6 +89,13 @@ final class PromotionReleaser {
         if (change.dueMillis() > 0 || (reviewed && !mayReleaseApproved(caller, plan)))
             return Delivered.atOnce(plan.toResponse("approved", change.id(), null, earlier.withdrawn));
         return releaseNow(caller, plan, change.id(), request.rollout(), earlier.withdrawn);
+    }
+
+    private EnvironmentSettings readRules(Principal caller, PromotionPlan plan) {
+        return settings.environment(caller, plan.scope().to())
+                .forApplications(plan.puts().stream()
+                        .map(put -> put.file().application())
+                        .toList());
     }
 
     private boolean mayReleaseApproved(Principal caller, PromotionPlan plan) {
@@ -202,10 +206,11 @@ final class PromotionReleaser {
                     new ChangeEdit(file.application(), file.cluster(), file.file(), false, put.base(), put.settings()),
                     put.content()));
         }
+        String message = plan.describe(ApiValues.orEmpty(request.message()));
         return changes.create(
                         caller,
                         plan.scope().to(),
-                        plan.describe(ApiValues.orEmpty(request.message())),
+                        readRules(caller, plan).approvals() > 0 ? UnknownAuthors.addWarning(store, message) : message,
                         texts,
                         rollout,
                         plan.authors())

@@ -5,6 +5,7 @@ import static dev.attune.api.ApiValues.orEmpty;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.promotion.CompareResponse;
+import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.config.change.Change;
@@ -140,11 +141,18 @@ public final class PromotionService {
                         target.release(),
                         plan.description().keys()));
                 if (!plan.copiedSecrets().isEmpty()) basis.append(plan.copiedSecrets());
-                Release origin = Objects.requireNonNull(source.view()).release();
-                authors.add(source.file(), origin);
-                String message =
-                        ReleaseAuthors.CHANGE_SUFFIX.matcher(origin.message()).replaceFirst("");
-                if (!message.isBlank() && origins.size() < ORIGINS_MAX) origins.put(origin.revision(), message);
+                List<String> keys = target.release() == 0
+                        ? List.of()
+                        : plan.description().keys().stream()
+                                .map(ComparedKey::key)
+                                .toList();
+                for (Release origin : authors.findOrigins(source.file(), Objects.requireNonNull(source.view()), keys)) {
+                    authors.add(source.file(), origin);
+                    String message = ReleaseAuthors.CHANGE_SUFFIX
+                            .matcher(origin.message())
+                            .replaceFirst("");
+                    if (!message.isBlank() && origins.size() < ORIGINS_MAX) origins.put(origin.revision(), message);
+                }
             }
             countSize(plan.description(), size);
             if (plan.put() != null || !plan.description().skipped().isEmpty()) plans.add(plan);

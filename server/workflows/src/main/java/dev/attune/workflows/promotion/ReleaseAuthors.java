@@ -2,15 +2,26 @@ package dev.attune.workflows.promotion;
 
 import dev.attune.config.change.Change;
 import dev.attune.config.change.CommitAuthors;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Format;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +32,8 @@ final class ReleaseAuthors {
     /** Ends the message of a release that a change has made. */
     static final Pattern CHANGE_SUFFIX = Pattern.compile(" \\(change ([A-Za-z0-9]{1,32})\\)$");
 
+    private static final int RELEASES_MAX = 50;
+
     private final KeyspaceClient store;
     private final Set<String> names = new TreeSet<>();
     private final Set<String> readChanges = new HashSet<>();
@@ -28,6 +41,39 @@ final class ReleaseAuthors {
 
     ReleaseAuthors(KeyspaceClient store) {
         this.store = store;
+    }
+
+    /** Returns the current release, and the recent ones that gave these keys their present values. */
+    List<Release> findOrigins(Coordinate file, FileView current, List<String> keys) {
+        Release newer = current.release();
+        if (keys.isEmpty()) return List.of(newer);
+        List<Release> origins = new ArrayList<>(List.of(newer));
+        Set<String> open = new HashSet<>(keys);
+        NavigableMap<String, String> present = parse(file, current.format(), newer);
+        long newest = newer.number();
+        for (long number = newest - 1; number > Math.max(0, newest - RELEASES_MAX) && !open.isEmpty(); number--) {
+            KeyValue stored =
+                    store.one(FileKeys.release(file, number), ReadLevel.STALE).orElse(null);
+            if (stored == null) continue;
+            Release older = StoredRelease.decode(stored).release();
+            NavigableMap<String, String> before = parse(file, current.format(), older);
+            if (open.removeIf(key -> differs(key, before, present)) && newer.number() != newest) origins.add(newer);
+            newer = older;
+        }
+        if (newer.number() == 1 && newest > 1 && !open.isEmpty()) origins.add(newer);
+        return origins;
+    }
+
+    private static NavigableMap<String, String> parse(Coordinate file, Format format, Release release) {
+        return new TreeMap<>(Documents.findKeys(file.file(), format, release.text(), NodeLimits.parsing())
+                .orElse(Map.of()));
+    }
+
+    /** A promoted key can stand for a whole list or flag. */
+    private static boolean differs(String key, NavigableMap<String, String> one, NavigableMap<String, String> other) {
+        return !Objects.equals(one.get(key), other.get(key))
+                || Stream.of(key + ".", key + "[").anyMatch(prefix -> !one.subMap(prefix, prefix + Character.MAX_VALUE)
+                        .equals(other.subMap(prefix, prefix + Character.MAX_VALUE)));
     }
 
     /** The release of a change names the person who released it, so the authors of the change count instead. */

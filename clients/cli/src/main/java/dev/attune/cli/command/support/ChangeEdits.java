@@ -88,6 +88,7 @@ public record ChangeEdits(ApiClient client, boolean plaintext) {
                 file.cluster(),
                 file.file(),
                 Base64.getEncoder().encodeToString(text),
+                null,
                 null);
         var request = ApiRequest.json(
                 "POST",

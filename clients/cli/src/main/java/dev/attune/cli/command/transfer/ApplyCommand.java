@@ -92,6 +92,12 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
     boolean noDiff;
 
     @Option(
+            names = "--markdown",
+            paramLabel = "FILE",
+            description = "With --dry-run, also write the plan and the forecast to this file, for a pull request.")
+    @Nullable Path markdown;
+
+    @Option(
             names = "--replace-settings",
             description = "Also take the approvals, freezes, retention and tuning budgets from an export.")
     boolean replaceSettings;
@@ -142,6 +148,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         if (poll.watch && (transfer.copiesSecrets() || !transfer.undoEmergency().isEmpty()))
             throw new IllegalArgumentException(
                     "--copy-secrets and --undo-emergency are for a single run, without --watch");
+        if (markdown != null && !dryRun) throw new IllegalArgumentException("--markdown needs --dry-run");
         String[] names = (location == null ? readEnvironment() : target.replaceFirst("/$", "")).split("/", 2);
         String environment = Names.require("environment", names[0]);
         try (ApplySource origin = open(environment, names.length == 2 ? names[1] : null)) {
@@ -206,10 +213,15 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         String reason = content.message().isEmpty() ? "Apply " + source.name() : content.message();
         if (!context.json()) context.terminal().print(PlanText.describe(plan, !noDiff));
         PlanResult result = release && plan.problems().isEmpty()
-                ? executor.execute(plan, message.orElse(reason), true)
+                ? executor.execute(
+                        plan, CommitMessage.describe(message.orElse(reason), content.history(), source, plan), true)
                 : new PlanResult(List.of(), List.of());
         boolean asks = dryRun && plan.problems().isEmpty() && !plan.changes().isEmpty() && !rollouts.isImmediate();
         VoteResponse vote = asks ? source.vote(plan) : null;
+        if (markdown != null)
+            Files.writeString(
+                    context.workingDirectory().resolve(markdown),
+                    PlanMarkdown.describe(environment, plan, vote, !noDiff));
         if (context.json()) context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result, vote))));
         else PlanText.describe(result, environment).forEach(context.terminal()::print);
         plan.requireValid(environment, "nothing was applied");

@@ -2,12 +2,22 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
 import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.repository.GitHistory;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Where {@code apply} reads files: a folder, a Git branch or another config server. Not thread-safe. */
 interface ApplySource extends AutoCloseable {
     /** @param message the release message that the source provides; empty if it has none */
-    record Content(ImportedEnvironment files, String message) {}
+    record Content(ImportedEnvironment files, String message, Optional<GitHistory> history) {
+        Content(ImportedEnvironment files, String message) {
+            this(files, message, Optional.empty());
+        }
+
+        Content(ImportedEnvironment files, Optional<GitHistory> history) {
+            this(files, history.map(each -> each.head().subject()).orElse(""), history);
+        }
+    }
 
     /** Returns the location, from which the name that the server tracks is derived. */
     String locate() throws IOException;

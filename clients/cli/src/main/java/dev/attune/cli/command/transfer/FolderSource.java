@@ -6,8 +6,8 @@ import dev.attune.cli.migration.ImportOptions;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.migration.SourceSystem;
-import dev.attune.cli.repository.GitBranch;
 import dev.attune.cli.repository.GitCheckout;
+import dev.attune.cli.repository.GitHistory;
 import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,11 +28,7 @@ record FolderSource(Path path, String environment, @Nullable String application,
 
     @Override
     public Content read() throws IOException {
-        return new Content(readFiles(), describeCommit().orElse(""));
-    }
-
-    private Optional<String> describeCommit() throws IOException {
-        return GitCheckout.findCommit(path).map(GitBranch.Commit::describe);
+        return new Content(readFiles(), GitCheckout.findHistory(path));
     }
 
     private ImportedEnvironment readFiles() throws IOException {
@@ -51,12 +47,8 @@ record FolderSource(Path path, String environment, @Nullable String application,
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         ApplyPlan plan = loop.plan(readFiles(), prune);
         plan.requireValid(environment, "nothing was applied");
-        return loop.execute(
-                                plan,
-                                (plan.hasDrift() ? describeCommit() : Optional.<String>empty())
-                                        .orElse("Apply " + path.getFileName()))
-                        .hasFailed()
-                ? ApplyCommand.DRIFT
-                : 0;
+        Optional<GitHistory> history = plan.hasDrift() ? GitCheckout.findHistory(path) : Optional.empty();
+        String title = history.map(each -> each.head().subject()).orElse("Apply " + path.getFileName());
+        return loop.execute(plan, title, history).hasFailed() ? ApplyCommand.DRIFT : 0;
     }
 }

@@ -11,6 +11,7 @@ import dev.attune.cli.repository.GitBranch;
 import dev.attune.cli.repository.GitBranch.Commit;
 import dev.attune.cli.repository.GitRemote;
 import java.io.IOException;
+import java.util.Optional;
 
 /** The newest commit of a Git branch. */
 final class GitSource implements ApplySource {
@@ -49,7 +50,7 @@ final class GitSource implements ApplySource {
     @Override
     public Content read() throws IOException {
         Commit commit = fetch();
-        return new Content(readFiles(commit), commit.describe());
+        return new Content(readFiles(commit), Optional.of(branch.history(commit, git.prefix())));
     }
 
     @Override
@@ -65,7 +66,7 @@ final class GitSource implements ApplySource {
             return plan.hasDrift() ? ApplyCommand.DRIFT : 0;
         }
         if (plan.hasDrift()) loop.report(name + ": " + commit.subject());
-        PlanResult result = loop.execute(plan, commit.describe());
+        PlanResult result = loop.execute(plan, commit.subject(), Optional.of(branch.history(commit, git.prefix())));
         if (result.isComplete() && plan.releasing() == 0) appliedCommit = commit.id();
         return result.hasFailed() ? ApplyCommand.DRIFT : 0;
     }

@@ -79,7 +79,7 @@ final class MirrorSource implements ApplySource {
         ApplyPlan plan = loop.plan(imported, prune);
         imported.refused().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.reason()));
         plan.problems().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.problem()));
-        PlanResult result = loop.execute(plan, describe());
+        PlanResult result = loop.execute(plan, describe(), Optional.empty());
         int invalid = imported.refused().size() + plan.problems().size();
         if (!loop.isRepeating() && invalid > 0)
             throw new IllegalArgumentException("files that were not mirrored: " + invalid

@@ -45,12 +45,17 @@ final class PlanText {
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .forEach(name -> text.append("Rollout policy " + name + " applies, unless --strategy overrides it.\n"));
+        return text + summarize(plan);
+    }
+
+    /** Returns the number of files for each action. */
+    static String summarize(ApplyPlan plan) {
         Map<String, Long> counts = plan.files().stream()
                 .collect(Collectors.groupingBy(PlannedFile::action, LinkedHashMap::new, Collectors.counting()));
         if (plan.releasing() > 0) counts.put("in a rollout", (long) plan.releasing());
         if (!plan.problems().isEmpty())
             counts.put("invalid", (long) plan.problems().size());
-        text.append(counts.isEmpty() ? "No changes: " : "Plan: ");
+        var text = new StringBuilder(counts.isEmpty() ? "No changes: " : "Plan: ");
         counts.forEach((action, count) -> text.append(count + " " + action + ", "));
         return text.append(plan.unchanged() + " unchanged.").toString();
     }

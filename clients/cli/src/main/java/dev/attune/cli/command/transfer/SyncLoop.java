@@ -9,6 +9,7 @@ import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.repository.GitHistory;
 import dev.attune.model.AttuneException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -104,9 +105,10 @@ final class SyncLoop implements AutoCloseable {
     }
 
     /** Releases the valid files of a plan. */
-    PlanResult execute(ApplyPlan plan, String sourceMessage) throws IOException, InterruptedException {
-        PlanResult result = rollouts.createExecutor(context, source, plan)
-                .execute(plan, message.isEmpty() ? sourceMessage : message, false);
+    PlanResult execute(ApplyPlan plan, String sourceMessage, Optional<GitHistory> history)
+            throws IOException, InterruptedException {
+        String reason = CommitMessage.describe(message.isEmpty() ? sourceMessage : message, history, source, plan);
+        PlanResult result = rollouts.createExecutor(context, source, plan).execute(plan, reason, false);
         List<String> lines = PlanText.describe(result, source.environment());
         if (!context.json()) {
             for (int i = 0; i < plan.changes().size(); i++)

@@ -1,0 +1,50 @@
+# Save as .gitlab-ci.yml. The manual's page "Pipelines" has the variables and the trust rules.
+.attune:
+  image: buildpack-deps:bookworm-curl
+  # The identity token lasts as long as this timeout. Without one, it lasts five minutes.
+  timeout: 1h
+  id_tokens:
+    ATTUNE_TOKEN:
+      aud: attune
+  variables:
+    # The history names the authors, who may not approve.
+    GIT_DEPTH: "0"
+  before_script:
+    - cli=$(mktemp -d)
+    - curl -fsSL --retry 3 -o "$cli/attune.tar.gz" "$ATTUNE_CLI_URL"
+    - echo "$ATTUNE_CLI_SHA256  $cli/attune.tar.gz" | sha256sum --check
+    - tar -xf "$cli/attune.tar.gz" -C "$cli" --strip-components 1
+    - export PATH="$cli/bin:$PATH"
+
+forecast:
+  extends: .attune
+  stage: test
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+      changes: [config/**/*]
+  script:
+    - attune apply prod config --prune --dry-run --markdown report.md
+  after_script:
+    # The job's own token may not comment. Without COMMENT_TOKEN, the merge request only links to the report.
+    - |
+      [ -s report.md ] || echo "Attune could not check this commit. See the job's log." > report.md
+      if [ -n "$COMMENT_TOKEN" ]; then
+        curl -fsS -o /dev/null -H "PRIVATE-TOKEN: $COMMENT_TOKEN" --data-urlencode body@report.md \
+          "$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
+      fi
+  artifacts:
+    when: always
+    expose_as: Attune forecast
+    paths: [report.md]
+
+apply:
+  extends: .attune
+  stage: deploy
+  # One merge at a time. By default, GitLab does not deploy an older commit to an environment after a newer one.
+  resource_group: attune-prod
+  environment: attune-prod
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      changes: [config/**/*]
+  script:
+    - attune apply prod config --prune --wait

@@ -57,7 +57,7 @@ jobs:
           report=$RUNNER_TEMP/report.md
           [ -s "$report" ] || echo "Attune could not check this commit. See the job's log." > "$report"
           cat "$report" >> "$GITHUB_STEP_SUMMARY"
-          gh pr comment "$NUMBER" --body-file "$report" --edit-last --create-if-none
+          gh pr comment "$NUMBER" --body-file "$report"
 
       - name: Apply
         if: github.event_name == 'push'

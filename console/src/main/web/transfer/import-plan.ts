@@ -59,7 +59,9 @@ async function toDrafts(
       cluster,
       file,
       base64: toBase64(content),
-      format: existing.has(filePath(locate(env, { application: application ?? "", cluster, file }))) ? undefined : settings?.format,
+      format: existing.has(filePath(locate(env, { application: application ?? "", cluster, file })))
+        ? undefined
+        : settings?.format,
     })),
   };
   const checked = await call<ImportCheckResponse>("POST", api`envs/${env}/import/check`, { body });

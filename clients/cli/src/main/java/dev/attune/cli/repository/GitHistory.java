@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.ObjectLoader;
@@ -120,6 +121,10 @@ public record GitHistory(Path directory, GitBranch.Commit head, String folder) {
                     if (paths.test(trees.getPathString()) && (commit.getParentCount() < 2 || isEditedInMerge(trees)))
                         return true;
                 return false;
+            } catch (MissingObjectException e) {
+                // A partial clone has no earlier contents.
+                shallow = true;
+                return commit.getParentCount() < 2;
             }
         }
 

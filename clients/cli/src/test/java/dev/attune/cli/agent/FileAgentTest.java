@@ -395,8 +395,11 @@ final class FileAgentTest {
         assertThat(status("port")).startsWith("overridden");
 
         release(Map.of("c.yml", "rule: 1"));
-release(Map.of("c.yml", "rule: 1", "d.yml", "rule: 2"));
-        assertThat(source.config().keyStatuses()).filteredOn(each -> each.key().equals("rule")).extracting(KeyStatus::detail).containsOnly("delivered: reloaded the program");
+        release(Map.of("c.yml", "rule: 1", "d.yml", "rule: 2"));
+        assertThat(source.config().keyStatuses())
+                .filteredOn(each -> each.key().equals("rule"))
+                .extracting(KeyStatus::detail)
+                .containsOnly("delivered: reloaded the program");
     }
 
     @Test

@@ -88,6 +88,22 @@ final class GitAuthorsTest extends SharedNodeFixture {
     }
 
     @Test
+    void partialCloneAndLinkedWorkTree_canBeApplied() throws Exception {
+        GitRepository git = release("partial");
+        git.branch();
+        git.commit("fay", FILE, content(2, 1));
+        git.merge("gus");
+        git.run("gus", "config", "uploadpack.allowFilter", "true");
+        git.run("gus", "clone", "--filter=blob:none", git.path().toUri().toString(), "../blobless");
+        git.run("gus", "worktree", "add", "../linked");
+
+        ok("apply partial blobless/config");
+
+        assertThat(showRequest("partial")).contains("Dr. fay <").doesNotContain("Dr. gus");
+        assertThat(ok("apply linked linked/config")).contains("Released");
+    }
+
+    @Test
     void promotion_hasTheAuthorOfEachValue() throws Exception {
         GitRepository git = release("target");
         ok("apply staging target/config");

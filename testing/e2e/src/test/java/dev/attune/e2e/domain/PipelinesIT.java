@@ -50,9 +50,9 @@ final class PipelinesIT {
     private GitRepository git;
 
     /** The settings that the instance reads. */
-public record Shop(int size, String password) {}
+    public record Shop(int size, String password) {}
 
-@BeforeEach
+    @BeforeEach
     void start() throws Exception {
         service = new MockCiService();
         node = OneNode.start(directory, "node", "k1 " + Centre.key(1));
@@ -68,7 +68,7 @@ public record Shop(int size, String password) {}
         await().atMost(TIMEOUT)
                 .until(() -> instance.getInt("size", 0) == 1
                         && ok("instances prod/shop").contains("applied"));
-instance.bind("", Shop.class);
+        instance.bind("", Shop.class);
     }
 
     @AfterEach
@@ -111,7 +111,6 @@ instance.bind("", Shop.class);
 
         run(pipeline, issuer, false);
 
-        System.out.println(service.comments);
         assertThat(service.comments)
                 .singleElement()
                 .asString()

@@ -2762,6 +2762,18 @@ export interface components {
         VoteResponse: {
             outcome: string;
             summary: string;
+            forecast?: components["schemas"]["VoteResponseKey"][];
+            gaps?: string[];
+        };
+        VoteResponseKey: {
+            application: string;
+            key: string;
+            /** @description live, restart_required, overridden, not_read, unknown or unchecked */
+            effect: string;
+            detail: string;
+            warning: boolean;
+            /** Format: int32 */
+            instances: number;
         };
         WithdrawnChanges: {
             withdrawn: string[];
@@ -3071,6 +3083,7 @@ export type UserPassword = components['schemas']['UserPassword'];
 export type UserRequest = components['schemas']['UserRequest'];
 export type ValidChange = components['schemas']['ValidChange'];
 export type VoteResponse = components['schemas']['VoteResponse'];
+export type VoteResponseKey = components['schemas']['VoteResponseKey'];
 export type WithdrawnChanges = components['schemas']['WithdrawnChanges'];
 export type $defs = Record<string, never>;
 export type operations = Record<string, never>;

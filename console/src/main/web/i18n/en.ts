@@ -600,6 +600,8 @@ export const en = {
   ifOtherRollout: "If a file is locked",
   scheduledPlan: "Scheduled rollout",
   requestedPlan: "Requested rollout",
+  forecast: "After the release",
+  uncheckedKey: "Not checked",
   voteOfInstances: "Running instances:",
   guardsNotReady: "The rollout could not start now.",
   comments: "Comments",

@@ -577,6 +577,8 @@ export const zh: Words = {
   ifOtherRollout: "文件被锁定时",
   scheduledPlan: "定时发布计划",
   requestedPlan: "申请的发布计划",
+  forecast: "发布后的效果",
+  uncheckedKey: "未检查",
   voteOfInstances: "运行中的实例：",
   guardsNotReady: "当前无法开始发布。",
   comments: "评论",

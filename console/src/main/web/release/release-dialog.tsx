@@ -1,11 +1,13 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../api/estate";
 import { fileLabel } from "../api/files";
-import { api, toProblem } from "../api/http";
+import type { VoteResponse } from "../api/generated";
+import { api, call, toProblem } from "../api/http";
 import { ONCE, useLive, useReading } from "../api/live";
 import { checkPermission } from "../api/rights";
 import type { ChangeDetails, Check } from "../api/types";
 import { ContentDiff } from "../components/difference";
+import { Forecast } from "../components/forecast";
 import { at, go } from "../components/here";
 import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
@@ -24,7 +26,7 @@ import { checkDraft } from "./editing";
 import { MissedVersions } from "./missed-versions";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
-import { submitDrafts } from "./submit";
+import { submitDrafts, toFileEdit } from "./submit";
 import { EmergencyField } from "./emergency";
 
 interface Props {
@@ -126,6 +128,9 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
         <DraftReview key={at.file(draft.file)} draft={draft} check={checks.value?.[i]} refused={refused} />
       ))}
       {more}
+      {!outdated && !refused && checks.value?.every(Boolean) && checks.value.some((check) => check?.valid) && (
+        <DraftForecast env={env} drafts={selected} />
+      )}
       {shown.map((draft, i) => {
         const missed = checks.value?.[i]?.missed;
         return (
@@ -168,6 +173,23 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
       )}
       {approvals > 0 && <Notice tone="active">{t.approvalHelp(approvals)}</Notice>}
     </FormDialog>
+  );
+}
+
+/** The release does not wait for this dry run, because it has its own vote. */
+function DraftForecast({ env, drafts }: { env: string; drafts: Draft[] }) {
+  const { value, problem } = useReading(
+    drafts,
+    (signal) => {
+      const edits = drafts.map(({ file, base, content }) => toFileEdit(file, base.release, content));
+      return call<VoteResponse>("POST", api`envs/${env}/vote`, { body: { edits }, signal });
+    },
+    ONCE,
+  );
+  return (
+    <Forecast
+      vote={value ?? { outcome: "unchecked", summary: problem ? `not checked: ${problem.detail}` : t.loading }}
+    />
   );
 }
 

@@ -9,6 +9,7 @@ import { useSeen } from "../../api/seen";
 import type { Change, ChangeDetails, InstancePage } from "../../api/types";
 import { ContentDiff } from "../../components/difference";
 import { at } from "../../components/here";
+import { Forecast } from "../../components/forecast";
 import { UnreachableNotices } from "../../components/instances";
 import { summarizeKeys } from "../../flags/changes";
 import { PlanSummary } from "../../release/plan-summary";
@@ -138,13 +139,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
 function VoteNotice({ env, id, digest }: { env: string; id: string; digest: string | undefined }) {
   const path = api`envs/${env}/changes/${id}/vote`;
   const vote = useReading(`${path} ${digest}`, (signal) => read<VoteResponse>(path, { signal }), ONCE).value;
-  if (!vote) return null;
-  const tone = vote.outcome === "rejected" ? "failed" : vote.outcome === "accepted" ? "done" : "idle";
-  return (
-    <Notice tone={tone}>
-      <strong>{t.voteOfInstances}</strong> {localize(vote.summary)}
-    </Notice>
-  );
+  return vote ? <Forecast vote={vote} /> : null;
 }
 
 function PlanCard({ env, change, open }: { env: string; change: ChangeDetails; open: boolean }) {

@@ -1,11 +1,13 @@
 package dev.attune.model.rollout;
 
+import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.FreeText;
 import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance's response to a {@link Directive}. Sending it is idempotent.
@@ -13,8 +15,9 @@ import java.util.Optional;
  * @param rollout the directive's rollout number
  * @param step the directive's step number
  * @param reason the cause of a refusal; for {@link Kind#APPLIED} see {@link #describeInactive}; otherwise empty
+ * @param forecast null unless the instance has made one for a dry run
  */
-public record Answer(Kind kind, long rollout, long step, String reason) {
+public record Answer(Kind kind, long rollout, long step, String reason, @Nullable ChangeForecast forecast) {
     /** The maximum length of a reason, in characters. A longer reason is truncated. */
     public static final int REASON_MAX = 1000;
 
@@ -49,6 +52,26 @@ public record Answer(Kind kind, long rollout, long step, String reason) {
         Directive.requirePositive("step", step);
         reason = FreeText.redact(reason);
         if (reason.length() > REASON_MAX) reason = reason.substring(0, REASON_MAX);
+    }
+
+    /** Creates a response without a forecast. */
+    public Answer(Kind kind, long rollout, long step, String reason) {
+        this(kind, rollout, step, reason, null);
+    }
+
+    /** Returns this response to a dry run with a forecast. */
+    public Answer withForecast(ChangeForecast next) {
+        return new Answer(kind, rollout, step, reason, next);
+    }
+
+    /** Returns this response for a node that knows no forecasts. It cannot show which keys were checked, so a partial check abstains. */
+    public Answer withoutForecast() {
+        if (forecast == null) return this;
+        return new Answer(
+                kind,
+                rollout,
+                step,
+                forecast.findUnchecked().map(key -> ABSTAINS + key.detail()).orElse(reason));
     }
 
     /** Returns a response of this kind to {@code directive}. */

@@ -1,8 +1,12 @@
 package dev.attune.model.rollout;
 
+import dev.attune.model.config.ChangeForecast;
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Encodes and decodes rollout directives and responses. The wire format is stable.
@@ -40,15 +44,39 @@ public final class RolloutCodec {
     }
 
     public static Encoder write(Encoder out, Answer answer) {
-        return out.byteValue(answer.kind().ordinal())
+        out.byteValue(answer.kind().ordinal())
                 .varint(answer.rollout())
                 .varint(answer.step())
                 .text(answer.reason());
+        ChangeForecast forecast = answer.forecast();
+        if (forecast == null) return out;
+        out.varint(forecast.entries().size());
+        for (ChangeForecast.Entry each : forecast.entries()) {
+            KeyStatus status = each.status();
+            out.text(status.key())
+                    .byteValue(status.effect().ordinal())
+                    .text(status.detail())
+                    .byteValue(each.warning().ordinal());
+        }
+        return out.varint(forecast.omitted());
+    }
+
+    private static ChangeForecast readForecast(Decoder in) {
+        int count = in.varint(ChangeForecast.ENTRIES_MAX);
+        List<ChangeForecast.Entry> entries = new ArrayList<>(count);
+        for (int i = 0; i < count; i++)
+            entries.add(new ChangeForecast.Entry(
+                    new KeyStatus(in.text(), in.enumValue(KeyStatus.Effect.values()), in.text()),
+                    in.enumValue(ChangeForecast.Warning.values())));
+        return new ChangeForecast(entries, in.varint(Integer.MAX_VALUE));
     }
 
     public static Answer readAnswer(Decoder in) {
         try {
-            return new Answer(in.enumValue(Answer.Kind.values()), in.varint(), in.varint(), in.text());
+            Answer read = new Answer(in.enumValue(Answer.Kind.values()), in.varint(), in.varint(), in.text());
+            return read.kind() == Answer.Kind.ACCEPTED && in.remaining() > 0
+                    ? read.withForecast(readForecast(in))
+                    : read;
         } catch (IllegalArgumentException e) {
             throw new MalformedException(String.valueOf(e.getMessage()), e);
         }

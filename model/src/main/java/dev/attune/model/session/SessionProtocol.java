@@ -44,7 +44,7 @@ public final class SessionProtocol {
     /** The subprotocol that adds the directive {@code DRY_RUN} and the baselines of restarts to {@link #SUBPROTOCOL_RESTARTS}. */
     public static final String SUBPROTOCOL_DRY_RUNS = "attune.v1.dry-runs";
 
-    /** The subprotocol that adds forced restarts and notes on what a restart left unchecked to {@link #SUBPROTOCOL_DRY_RUNS}. */
+    /** The subprotocol that adds forecasts, forced restarts and notes on what a restart left unchecked to {@link #SUBPROTOCOL_DRY_RUNS}. */
     public static final String SUBPROTOCOL_OUTCOMES = "attune.v1.outcomes";
 
     /** All subprotocols, the preferred one first. */

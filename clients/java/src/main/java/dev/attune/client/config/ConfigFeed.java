@@ -127,10 +127,11 @@ final class ConfigFeed extends Stream {
     }
 
     private void say(Answer answer) {
-        String reason = answer.reason();
         // An older node would show a baseline as a key that is not in effect.
-        if (answer.kind() == Answer.Kind.RESTART_NEEDED && !supportsBaselines()) reason = "";
-        Answer sent = new Answer(answer.kind(), answer.rollout(), answer.step(), reason);
+        Answer readable = answer.kind() == Answer.Kind.RESTART_NEEDED && !supportsBaselines()
+                ? new Answer(answer.kind(), answer.rollout(), answer.step(), "")
+                : answer;
+        Answer sent = supportsOutcomes() ? readable : readable.withoutForecast();
         session.say(this, id -> new ClientFrame.Answered(id, sent));
     }
 

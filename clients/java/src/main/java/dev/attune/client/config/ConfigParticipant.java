@@ -1,7 +1,9 @@
 package dev.attune.client.config;
 
+import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,11 +34,27 @@ public interface ConfigParticipant {
 
     /**
      * Returns a validator for a dry run of this change, or empty to abstain, which is the default. Nobody has approved the content of a
-     * dry run, so the validator must have no side effects: it opens no connection, runs no command and keeps nothing. No other method
-     * of the participant is called for a dry run.
+     * dry run, so the validator must have no side effects: it opens no connection, runs no command and keeps nothing. The same holds for
+     * {@link #findUncheckableKeys} and {@link #forecast}, the only other methods that a dry run calls.
      */
     default Optional<ConfigGuard> findDryRunGuard(ConfigChange change) {
         return Optional.empty();
+    }
+
+    /**
+     * Returns the changed keys that a dry run cannot check safely, each with the reason. The dry run continues with their
+     * {@linkplain ConfigSnapshot#keptKeys earlier values}, and calls this method again. The SDK does the same for new placeholders.
+     */
+    default Map<String, String> findUncheckableKeys(ConfigChange change) {
+        return Map.of();
+    }
+
+    /**
+     * Returns what {@link #keyStatuses} would report after this change. Called after the validator of {@link #findDryRunGuard} has
+     * accepted it. The SDK infers the status of the other keys.
+     */
+    default List<ChangeForecast.Entry> forecast(ConfigChange change) {
+        return List.of();
     }
 
     /**

@@ -170,16 +170,16 @@ public final class ConfigSnapshot {
         return held == null ? List.of() : held.kept();
     }
 
-    /** Returns whether a file has a value with a placeholder that it does not have in {@code earlier}. */
-    boolean addsPlaceholderTo(ConfigSnapshot earlier) {
-        for (FileContent file : received.values()) {
-            FileContent old = earlier.received.get(file.file());
-            Map<String, String> known = old == null ? Map.of() : Objects.requireNonNullElse(old.keys(), Map.of());
-            Map<String, String> values = Objects.requireNonNullElse(file.keys(), Map.of());
-            for (Map.Entry<String, String> each : values.entrySet())
-                if (each.getValue().contains("${") && !each.getValue().equals(known.get(each.getKey()))) return true;
+    /** Returns the keys that have a value with a placeholder which they do not have in {@code earlier}. */
+    Set<String> listNewPlaceholders(ConfigSnapshot earlier) {
+        Set<String> found = new TreeSet<>();
+        for (String name : files.keySet()) {
+            Map<String, String> known = HeldBack.keysOf(earlier.findUnresolved(name));
+            HeldBack.keysOf(findUnresolved(name)).forEach((key, value) -> {
+                if (value.contains("${") && !value.equals(known.get(key))) found.add(key);
+            });
         }
-        return false;
+        return found;
     }
 
     /** Returns whether both have the same published releases, contents and keys, regardless of revision and of what is held back. */

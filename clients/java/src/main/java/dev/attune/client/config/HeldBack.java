@@ -57,11 +57,32 @@ record HeldBack(String reason, Map<String, HeldFile> files) {
         return new HeldBack(reason, files);
     }
 
+    /** Returns a change in which these keys keep their earlier values too. */
+    static ConfigChange exclude(ConfigChange change, Set<String> keys) {
+        HeldBack earlier = change.after().heldBack();
+        Map<String, HeldFile> files = new TreeMap<>(earlier.files);
+        for (String name : change.after().files().keySet()) {
+            FileContent good = change.before().findUnresolved(name);
+            FileContent later = change.after().findUnresolved(name);
+            if (later == null || later.keys() == null || isSame(good, later)) continue;
+            Set<String> held = new TreeSet<>();
+            keys.forEach(key -> held.add(KeptKeys.nameOf(key)));
+            change.after().keptKeys(name).forEach(kept -> held.addAll(kept.names()));
+            files.put(
+                    name,
+                    new HeldFile(
+                            merge(later, good, held),
+                            findSources(change.before().keptKeys(name), good, held),
+                            held));
+        }
+        return new ConfigChange(change.before(), change.after().holdBack(new HeldBack(earlier.reason, files)));
+    }
+
     private static boolean isSame(@Nullable FileContent one, @Nullable FileContent other) {
         return one == null || other == null ? one == null && other == null : one.showsSameAs(other);
     }
 
-    private static Map<String, String> keysOf(@Nullable FileContent file) {
+    static Map<String, String> keysOf(@Nullable FileContent file) {
         return file == null ? Map.of() : Objects.requireNonNullElse(file.keys(), Map.of());
     }
 

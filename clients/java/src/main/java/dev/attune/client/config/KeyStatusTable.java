@@ -136,7 +136,8 @@ final class KeyStatusTable {
         return new Entry(status != null ? status : former.status, generation, former.running, true);
     }
 
-    private static @Nullable KeyStatus findOverride(ConfigSnapshot snapshot, String file, String key) {
+    /** Returns the status of a key that another source overrides, or else null. */
+    static @Nullable KeyStatus findOverride(ConfigSnapshot snapshot, String file, String key) {
         if (key.equals(file)) return null;
         return snapshot.findOverridingSource(file, key)
                 .map(source -> new KeyStatus(key, KeyStatus.Effect.OVERRIDDEN, "by " + source))

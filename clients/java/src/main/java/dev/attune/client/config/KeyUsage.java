@@ -3,6 +3,7 @@ package dev.attune.client.config;
 import dev.attune.model.config.KeyStatus;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -65,6 +66,13 @@ final class KeyUsage {
 
     boolean isUntracked() {
         return untracked;
+    }
+
+    /** Returns the keys that were read or are followed, in order. */
+    Set<String> listUsedKeys() {
+        Set<String> keys = new TreeSet<>(followed);
+        keys.addAll(lastRead.keySet());
+        return keys;
     }
 
     Set<String> readKeys() {

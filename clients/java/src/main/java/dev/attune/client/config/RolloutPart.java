@@ -182,25 +182,17 @@ final class RolloutPart {
     }
 
     private void voteOnDryRun(Act.Ask<ConfigSnapshot> ask) {
-        ConfigSnapshot current = subscription.current().get();
-        // The reason for a rejection could quote the environment variable that the placeholder names.
-        if (ask.trial().addsPlaceholderTo(current)) {
-            subscription.say().accept(Answer.abstain(ask.directive(), "a dry run resolves no new placeholder"));
-            return;
+        DryRunCheck check =
+                voting.startDryRun(new ConfigChange(subscription.current().get(), ask.trial()));
+        Answer answer;
+        try {
+            answer = check.respond(
+                    ask.directive(), judge(ask.trial(), check::validate).reason());
+        } catch (RuntimeException | LinkageError e) {
+            LOG.log(System.Logger.Level.WARNING, "a configuration participant failed in a dry run", e);
+            answer = Answer.abstain(ask.directive(), "its check failed, and its log has the cause");
         }
-        List<ConfigGuard> guards = voting.listDryRunGuards(new ConfigChange(current, ask.trial()));
-        if (guards.isEmpty()) {
-            subscription
-                    .say()
-                    .accept(Answer.abstain(ask.directive(), "it can check a change only when it is released"));
-            return;
-        }
-        UpdateVerdict verdict = judge(ask.trial(), change -> voting.ask(change, guards));
-        List<Act<ConfigSnapshot>> acts;
-        synchronized (this) {
-            acts = core.voted(ask.directive(), verdict.state(), verdict.reason());
-        }
-        acts.forEach(this::carryOut);
+        subscription.say().accept(answer);
     }
 
     private void stage(Act.Stage<ConfigSnapshot> stage) {

@@ -62,17 +62,14 @@ final class Voting {
         return guards.isEmpty() && participants.isEmpty();
     }
 
-    /** Returns the validators that may see the unapproved content of a dry run. */
-    List<ConfigGuard> listDryRunGuards(ConfigChange change) {
-        List<ConfigGuard> all = new ArrayList<>(dryRunGuards);
-        for (Taking each : participants) {
-            try {
-                each.participant().findDryRunGuard(change).ifPresent(all::add);
-            } catch (RuntimeException e) {
-                all.add(same -> Optional.of(describe(e)));
-            }
-        }
-        return all;
+    /** Starts a dry run with the validators that may see unapproved content. */
+    DryRunCheck startDryRun(ConfigChange change) {
+        return new DryRunCheck(
+                this,
+                usage,
+                dryRunGuards,
+                participants.stream().map(Taking::participant).toList(),
+                change);
     }
 
     /** Returns the first reason against the change, with secrets masked; empty when all agree. */

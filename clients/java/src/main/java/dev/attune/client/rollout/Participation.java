@@ -215,10 +215,9 @@ public final class Participation<S> {
         return List.of(new Act.Ask<>(directive, trial));
     }
 
-    /** Records the application's vote on {@link Act.Ask}. An empty reason accepts the state. */
+    /** Records the application's vote on {@link Act.Ask}, unless that is a dry run. An empty reason accepts the state. */
     public List<Act<S>> voted(Directive directive, S trial, String reason) {
-        if (directive.kind() == Directive.Kind.DRY_RUN)
-            return say(directive, reason.isEmpty() ? Answer.Kind.ACCEPTED : Answer.Kind.REJECTED, reason);
+
         Talk<S> talk = talk(directive.rollout());
         if (talk.step != directive.step()) return List.of();
         talk.abstained = null;

@@ -184,7 +184,6 @@ final class ParticipationTest {
         Directive dryRun = directive(Directive.Kind.DRY_RUN, 1);
 
         assertThat(one.directed(dryRun, NEW)).containsExactly(new Act.Ask<>(dryRun, NEW));
-        assertThat(one.voted(dryRun, NEW, "")).containsExactly(say(Answer.Kind.ACCEPTED, 1, ""));
 
         assertThat(one.isDecided(OLD, NEW)).isFalse();
         assertThat(one.directed(directive(Directive.Kind.ABORT, 2), null))

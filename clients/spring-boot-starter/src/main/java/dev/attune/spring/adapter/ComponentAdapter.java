@@ -34,6 +34,12 @@ public interface ComponentAdapter {
     }
 
     /**
+     * Calls {@link PropertyChange#requireRestart} for the handled keys that {@link #apply} will not make live. It runs before
+     * {@code apply} and in dry runs, so it must have no side effects.
+     */
+    default void forecast(PropertyChange change) {}
+
+    /**
      * Applies the new values to the component. Properties beans, {@code @Value} members and refresh-scoped beans are
      * already up to date. An exception fails the release: the starter runs the undo log, and a rollout rolls back.
      *

@@ -134,6 +134,22 @@ record BindableProperty(
         return element != null && (isDataObject(element.toClass()) || holdsDataObjects(element));
     }
 
+    /** Returns whether a value of this type at {@code prefix} can take a key at or below that prefix. If in doubt, it can. */
+    static boolean accepts(ResolvableType type, ConfigurationPropertyName prefix, ConfigurationPropertyName key) {
+        if (prefix.equals(key)) return true;
+        ResolvableType element = elementType(type);
+        if (element != null) return accepts(element, key.chop(prefix.getNumberOfElements() + 1), key);
+        if (!isDataObject(type.toClass()) || Modifier.isAbstract(type.toClass().getModifiers())) return true;
+        List<BindableProperty> all = new ArrayList<>(ofBean(type));
+        Constructor<?> constructor = findBindConstructor(Bindable.of(type), true);
+        if (constructor != null) all.addAll(ofConstructor(constructor, type));
+        return all.isEmpty()
+                || all.stream().anyMatch(each -> {
+                    ConfigurationPropertyName own = each.key(prefix);
+                    return (own.equals(key) || own.isAncestorOf(key)) && accepts(each.type, own, key);
+                });
+    }
+
     /** Returns the key of this property in the object at {@code prefix}. */
     ConfigurationPropertyName key(ConfigurationPropertyName prefix) {
         String name = javaName;

@@ -4,8 +4,10 @@ import dev.attune.spring.source.PropertyDiff;
 import dev.attune.spring.source.PropertyView;
 import java.lang.reflect.Constructor;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class PropertiesChecker {
     private final PropertiesBean bean;
     private final PropertyDiff diff;
     private final Set<ConfigurationPropertyName> properties = new HashSet<>();
+    private final Map<ConfigurationPropertyName, ResolvableType> containers = new HashMap<>();
     private boolean checking;
 
     /** Creates a checker. Its methods must run on a thread that sees the new values. */
@@ -54,7 +57,16 @@ public final class PropertiesChecker {
     public Set<ConfigurationPropertyName> findBoundKeys() {
         checking = false;
         visitRoot();
-        return diff.changedNames().stream().filter(this::isBound).collect(Collectors.toSet());
+        return diff.changedNames().stream()
+                .filter(key -> isBound(key) && !missesElement(key))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a key is inside an object of a map or list, but is none of its properties. */
+    private boolean missesElement(ConfigurationPropertyName key) {
+        return containers.entrySet().stream()
+                .anyMatch(each -> each.getKey().isAncestorOf(key)
+                        && !BindableProperty.accepts(each.getValue(), each.getKey(), key));
     }
 
     private boolean isBound(ConfigurationPropertyName key) {
@@ -128,6 +140,7 @@ public final class PropertiesChecker {
                 continue;
             }
             properties.add(key);
+            if (BindableProperty.holdsDataObjects(property.type())) containers.put(key, property.type());
             if (!checking) continue;
             if (BindableProperty.holdsDataObjects(property.type())
                     && diff.newValues().hasValueBelow(key)) visitElements(key, property.type(), cascades);

@@ -52,20 +52,25 @@ public final class RefreshScopeStep implements ReleaseStep {
         });
         for (String name : affected.keySet()) if (refreshScope.refresh(name)) destroyed.add(name);
         affected.forEach((name, keys) -> {
-            String component = "refresh-scoped bean " + name.substring(TARGET_PREFIX.length());
-            // Created now, so that a failure belongs to this release and @Scheduled methods continue.
-            if (destroyed.contains(name)) attempt.run(component, keys, () -> factory.getBean(name));
 
-            report(attempt, name, keys, component);
+            // Created now, so that a failure belongs to this release and @Scheduled methods continue.
+            if (destroyed.contains(name)) attempt.run(describe(name), keys, () -> factory.getBean(name));
+
+            report(attempt, name, keys);
         });
     }
 
     @Override
     public void forecast(ReleaseAttempt attempt) {
-        if (scope != null) findAffected(attempt).forEach((name, keys) -> report(attempt, name, keys, ""));
+        if (scope != null) findAffected(attempt).forEach((name, keys) -> report(attempt, name, keys));
     }
 
-    private void report(ReleaseAttempt attempt, String name, Set<ConfigurationPropertyName> keys, String component) {
+    private static String describe(String name) {
+        return "refresh-scoped bean " + name.substring(TARGET_PREFIX.length());
+    }
+
+    private void report(ReleaseAttempt attempt, String name, Set<ConfigurationPropertyName> keys) {
+        String component = describe(name);
         attempt.reportLive(name, keys, component);
         for (String copier : new IndirectReads(factory, attempt).findCopiers(name.substring(TARGET_PREFIX.length())))
             attempt.reportUnknown(copier, keys, copier + " may have copied the value at startup");

@@ -34,20 +34,25 @@ final class AdapterStep implements ReleaseStep {
 
     @Override
     public void forecast(ReleaseAttempt attempt) {
-        for (ConfigurationPropertyName key : attempt.diff().changedNames())
-            if (!adapters.handling(Set.of(key)).isEmpty())
-                attempt.reportForAdapter(key, new Finding("", Effect.LIVE, ""));
+        run(attempt, true);
     }
 
     @Override
     public void apply(ReleaseAttempt attempt) {
+        run(attempt, false);
+    }
+
+    private void run(ReleaseAttempt attempt, boolean dryRun) {
         PropertyDiff diff = attempt.diff();
         for (ComponentAdapter adapter : adapters.handling(diff.changedNames())) {
             Set<ConfigurationPropertyName> keys =
                     diff.changedNames().stream().filter(adapter::handles).collect(Collectors.toSet());
             String component = "adapter " + adapter.name();
-            AdapterChange change = new AdapterChange(diff, environment, false);
-            attempt.run(component, keys, () -> adapter.apply(change, attempt));
+            AdapterChange change = new AdapterChange(diff, environment, dryRun);
+            attempt.run(component, keys, () -> {
+                adapter.forecast(change);
+                if (!dryRun) adapter.apply(change, attempt);
+            });
             for (ConfigurationPropertyName key : keys)
                 attempt.reportForAdapter(
                         key,

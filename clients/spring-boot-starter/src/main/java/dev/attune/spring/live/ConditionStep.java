@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.beans.factory.BeanExpressionException;
@@ -28,6 +29,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport.ConditionAndOutcomes;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.DefaultParameterNameDiscoverer;
@@ -88,12 +90,14 @@ final class ConditionStep implements ReleaseStep {
     }
 
     @Override
-    public boolean feedsExpression(PropertyDiff diff) {
+    public Set<ConfigurationPropertyName> findExpressionInputs(PropertyDiff diff) {
         List<String> expressions = sources.stream()
                 .flatMap(each -> MergedAnnotations.from(each.element()).stream(ConditionalOnExpression.class))
                 .map(each -> each.getString("value"))
                 .toList();
-        return !diff.findChangedTexts(expressions).isEmpty();
+        return diff.findChangedTexts(expressions).values().stream()
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
     }
 
     /** Conditions take effect at the next start. */

@@ -1,5 +1,6 @@
 package dev.attune.spring.live;
 
+import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.live.ReleaseAttempt.Finding;
@@ -28,12 +29,16 @@ final class KeyStatusResolver {
             + "|logging\\.(level|group|config|file|pattern|charset|logback|log4j2|structured|threshold)"
             + "|spring\\.(main|profiles|config|application|output|banner))([.\\[].*)?");
 
+    private static final Finding READ_EARLY = new Finding("", Effect.RESTART_REQUIRED, "read at startup");
+
     private final ConfigurableListableBeanFactory factory;
+    private final SpringMetadata metadata;
     private final KeyReadLog reads;
     // The value that the application started with, for each key that may need a restart. Empty if the key was not set.
     private final Map<ConfigurationPropertyName, Optional<String>> valuesInUse = new HashMap<>();
 
-    KeyStatusResolver(ConfigurableListableBeanFactory factory, KeyReadLog reads) {
+    KeyStatusResolver(ConfigurableListableBeanFactory factory, KeyReadLog reads, SpringMetadata metadata) {
+        this.metadata = metadata;
         this.factory = factory;
         this.reads = reads;
     }
@@ -44,6 +49,12 @@ final class KeyStatusResolver {
 
     /** @param queried tests whether a listener asked the event about a key */
     List<KeyStatus> resolve(ReleaseAttempt attempt, Predicate<String> queried) {
+        return resolve(attempt, queried, valuesInUse);
+    }
+
+    private List<KeyStatus> resolve(
+            ReleaseAttempt attempt, Predicate<String> queried, Map<ConfigurationPropertyName, Optional<String>> inUse) {
+        KeyHints hints = createHints();
         PropertyDiff diff = attempt.diff();
         Map<ConfigurationPropertyName, Set<KeyReader>> readers = reads.findReaders(diff.changedNames());
         List<KeyStatus> statuses = new ArrayList<>();
@@ -60,9 +71,46 @@ final class KeyStatusResolver {
             ConfigurationPropertyName name = PropertyDiff.nameOf(key);
             boolean listened =
                     queried.test(key) || readers.getOrDefault(name, Set.of()).contains(KeyReader.LISTENER);
-            statuses.add(trackRestart(attempt, key, findWorst(attempt, name, listened)));
+            statuses.add(trackRestart(diff, key, addHint(diff, key, findWorst(attempt, name, listened), hints), inUse));
         }
         return statuses;
+    }
+
+    KeyHints createHints() {
+        return new KeyHints(metadata, reads);
+    }
+
+    /** A key that was already set gets no hint: code that has not run yet may read it. */
+    private static Finding addHint(PropertyDiff diff, String key, Finding finding, KeyHints hints) {
+        // Early keys are recognized by their prefix, so they can be misspelled too.
+        boolean doubtful = finding.effect() == Effect.NOT_READ || finding.equals(READ_EARLY);
+        if (!doubtful
+                || diff.oldValue(key).isPresent()
+                || !diff.dependentsOf(PropertyDiff.nameOf(key)).isEmpty()) return finding;
+        String hint = hints.suggest(key);
+        return hint.isEmpty() ? finding : new Finding("", Effect.NOT_READ, hint);
+    }
+
+    /** Returns what {@link #resolve} would report after an attempt that the steps have only forecast, and remembers nothing. */
+    List<ChangeForecast.Entry> forecastChange(ReleaseAttempt attempt) {
+        return resolve(attempt, key -> false, new HashMap<>(valuesInUse)).stream()
+                .map(status -> addWarning(attempt.diff(), status))
+                .toList();
+    }
+
+    private ChangeForecast.Entry addWarning(PropertyDiff diff, KeyStatus status) {
+        String key = status.key();
+        if (diff.isRemoved(key)) return ChangeForecast.Entry.of(status, true);
+        // For example, the key belongs to another profile.
+        if (!diff.changedKeys().contains(key) || diff.newValue(key).isEmpty())
+            return new ChangeForecast.Entry(status, ChangeForecast.Warning.NONE);
+        boolean read = status.effect() != Effect.NOT_READ;
+        String deprecation =
+                read && diff.oldValue(key).isPresent() ? "" : createHints().describeDeprecation(key);
+        if (deprecation.isEmpty()) return ChangeForecast.Entry.of(status, false);
+        return new ChangeForecast.Entry(
+                new KeyStatus(key, status.effect(), deprecation),
+                read ? ChangeForecast.Warning.DEPRECATED : ChangeForecast.Warning.NOT_READ);
     }
 
     /**
@@ -110,8 +158,11 @@ final class KeyStatusResolver {
         return causes;
     }
 
-    private KeyStatus trackRestart(ReleaseAttempt attempt, String key, Finding finding) {
-        PropertyDiff diff = attempt.diff();
+    private static KeyStatus trackRestart(
+            PropertyDiff diff,
+            String key,
+            Finding finding,
+            Map<ConfigurationPropertyName, Optional<String>> valuesInUse) {
         ConfigurationPropertyName name = PropertyDiff.nameOf(key);
         if (!finding.effect().mayNeedRestart()) {
             valuesInUse.remove(name);
@@ -146,7 +197,7 @@ final class KeyStatusResolver {
             for (KeyReader reader : attempt.readers(name))
                 if (!explainedReaders.contains(reader) && !explainedBeans.contains(reader.bean()))
                     addForReader(all, reader);
-            if (isReadEarly(name)) all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup"));
+            if (isReadEarly(name)) all.add(READ_EARLY);
         }
         return all.stream()
                 .map(each -> listened && each.effect() == Effect.RESTART_REQUIRED && isSoft(each) ? listener() : each)
@@ -169,7 +220,7 @@ final class KeyStatusResolver {
     }
 
     private void addForReader(List<Finding> all, KeyReader reader) {
-        if (reader.equals(KeyReader.EARLY)) all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup"));
+        if (reader.equals(KeyReader.EARLY)) all.add(READ_EARLY);
         else if (reader.equals(KeyReader.STARTUP))
             all.add(new Finding("", Effect.RESTART_REQUIRED, "read at startup, for example by a condition"));
         else if (reader.isBean() && factory.containsSingleton(reader.bean()))

@@ -56,13 +56,14 @@ public final class LiveBeans implements BeanFactoryPostProcessor, PriorityOrdere
         return bindings;
     }
 
-    PropertiesStep createStep(Predicate<String> turnedOff) {
+    PropertiesStep createStep(SpringMetadata metadata, Predicate<String> turnedOff) {
         return new PropertiesStep(
                 Objects.requireNonNull(context),
                 Objects.requireNonNull(registry),
                 snapshots,
                 bindings,
                 Objects.requireNonNull(connection).properties().live(),
+                metadata,
                 turnedOff);
     }
 

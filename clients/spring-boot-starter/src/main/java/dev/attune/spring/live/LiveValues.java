@@ -123,10 +123,13 @@ public final class LiveValues implements BeanPostProcessor {
             }
 
             @Override
-            public boolean feedsExpression(PropertyDiff diff) {
-                return findChanged(diff).stream().anyMatch(changed -> diff.newValues()
-                        .resolveForComparison(changed.point().placeholders(), new HashSet<>())
-                        .contains("#{"));
+            public Set<ConfigurationPropertyName> findExpressionInputs(PropertyDiff diff) {
+                return findChanged(diff).stream()
+                        .filter(changed -> diff.newValues()
+                                .resolveForComparison(changed.point().placeholders(), new HashSet<>())
+                                .contains("#{"))
+                        .flatMap(changed -> changed.keys().stream())
+                        .collect(Collectors.toSet());
             }
 
             @Override

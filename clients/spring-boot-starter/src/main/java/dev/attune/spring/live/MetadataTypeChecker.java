@@ -2,27 +2,16 @@ package dev.attune.spring.live;
 
 import dev.attune.spring.source.KeyReadLog;
 import dev.attune.spring.source.KeyReadLog.KeyReader;
-import dev.attune.spring.source.PropertyDiff;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationContext;
-import org.springframework.core.io.Resource;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -30,10 +19,6 @@ import org.springframework.util.unit.DataSize;
  * jars declares for its key. Thread-safe.
  */
 final class MetadataTypeChecker {
-    private static final String METADATA = "classpath*:META-INF/spring-configuration-metadata.json";
-    // The application may have no JSON library. Spring's annotation processor always writes these two fields first.
-    private static final Pattern NAME_AND_TYPE =
-            Pattern.compile("\"name\":\\s*\"([^\"]+)\",\\s*\"type\":\\s*\"([\\w.$]+)");
     // Log levels have an adapter, and should not wait for the metadata to load.
     private static final Pattern SPRING_KEYS =
             Pattern.compile("(spring|server|management|encrypt|logging(?!\\.level))\\..*");
@@ -41,10 +26,10 @@ final class MetadataTypeChecker {
 
     private final ApplicationContext context;
     private final KeyReadLog reads;
-    private final Supplier<Map<ConfigurationPropertyName, String>> typeNames =
-            SingletonSupplier.of(this::loadTypeNames);
+    private final SpringMetadata metadata;
 
-    MetadataTypeChecker(ApplicationContext context, KeyReadLog reads) {
+    MetadataTypeChecker(ApplicationContext context, KeyReadLog reads, SpringMetadata metadata) {
+        this.metadata = metadata;
         this.context = context;
         this.reads = reads;
     }
@@ -52,8 +37,9 @@ final class MetadataTypeChecker {
     /** Throws an exception that names the key if the next start would read the key, and its value has the wrong type. */
     void check(ConfigurationPropertyName key, Binder values) {
         if (!SPRING_KEYS.matcher(key.toString()).matches()) return;
-        String typeName = typeNames.get().get(key);
-        if (typeName == null
+        String typeName =
+                metadata.find(key).map(SpringMetadata.Declaration::type).orElse("");
+        if (typeName.isEmpty()
                 || !isReadAtNextStart(key, values)
                 || !ClassUtils.isPresent(typeName, context.getClassLoader())) return;
         Class<?> type = ClassUtils.resolveClassName(typeName, context.getClassLoader());
@@ -77,23 +63,5 @@ final class MetadataTypeChecker {
     private boolean wasReadAtStartup(ConfigurationPropertyName key) {
         return reads.findReaders(Set.of(key)).getOrDefault(key, Set.of()).stream()
                 .anyMatch(each -> each.isBean() || each.equals(KeyReader.EARLY) || each.equals(KeyReader.STARTUP));
-    }
-
-    private Map<ConfigurationPropertyName, String> loadTypeNames() {
-        Map<ConfigurationPropertyName, String> found = new HashMap<>();
-        try {
-            for (Resource metadata : context.getResources(METADATA)) {
-                try (InputStream content = metadata.getInputStream()) {
-                    Matcher entry = NAME_AND_TYPE.matcher(new String(content.readAllBytes(), StandardCharsets.UTF_8));
-                    while (entry.find())
-                        found.put(
-                                PropertyDiff.nameOf(entry.group(1)),
-                                entry.group(2).intern());
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return found;
     }
 }

@@ -48,6 +48,7 @@ final class PropertiesStep implements ReleaseStep {
             LiveSnapshots snapshots,
             BindingRecorder recorder,
             AttuneProperties.Live settings,
+            SpringMetadata metadata,
             Predicate<String> turnedOff) {
         this.turnedOff = turnedOff;
         this.registry = registry;
@@ -55,7 +56,7 @@ final class PropertiesStep implements ReleaseStep {
         this.recorder = recorder;
         this.settings = settings;
         this.binder = new ReleaseBinder(context);
-        this.startupRules = new StartupRules(context, registry.reads());
+        this.startupRules = new StartupRules(context, registry.reads(), metadata);
         this.startupReads = new StartupReadAnalyzer(context.getBeanFactory());
         this.factory = context.getBeanFactory();
         this.usage = new BeanUsage(context.getBeanFactory());
@@ -102,8 +103,15 @@ final class PropertiesStep implements ReleaseStep {
             if (finding == null && bean.isValueObject())
                 finding = usage.ofValueObject(bean, snapshots.hasHandle(bean.name()));
             if (finding == null) attempt.markModified(bean.name());
-            for (ConfigurationPropertyName key : new PropertiesChecker(binder, bean, attempt.diff()).findBoundKeys())
-                attempt.report(Set.of(key), finding != null ? finding : usage.ofRebound(bean, key));
+            for (ConfigurationPropertyName key : new PropertiesChecker(binder, bean, attempt.diff()).findBoundKeys()) {
+                if (finding != null) attempt.report(Set.of(key), finding);
+                // The forecast of all keys at startup lists only ineffective ones, so it skips the analysis of
+                // bytecode.
+                else
+                    attempt.report(
+                            Set.of(key),
+                            attempt.diff().isHypothetical() ? usage.ofRebound(bean, key) : judgeRebound(bean, key));
+            }
         }
     }
 
@@ -163,7 +171,7 @@ final class PropertiesStep implements ReleaseStep {
 
     private Object update(PropertiesBean bean, Set<ConfigurationPropertyName> keys, ReleaseAttempt attempt) {
         PropertiesRebinder rebinder = new PropertiesRebinder(binder, recorder, bean, attempt.diff());
-        InitCallbacks callbacks = new InitCallbacks(bean.isAnnotatedClass() ? bean.type() : Object.class);
+        InitCallbacks callbacks = findCallbacks(bean);
         if (bean.isValueObject()) {
             Object created = rebinder.createValueObject();
             factory.autowireBean(created);
@@ -179,14 +187,24 @@ final class PropertiesStep implements ReleaseStep {
         String type = bean.type().getSimpleName();
 
         Finding skipped = finding(bean, Effect.RESTART_REQUIRED, type + " has no getter or setter for this change");
-        for (ConfigurationPropertyName key : keys) {
-            Finding found = rebinder.wasSkipped(key) ? skipped : usage.ofRebound(bean, key);
-            if (callbacks.areSkipped() && found.effect() == Effect.LIVE)
-                found = finding(bean, Effect.UNKNOWN, type + " has the value, but its init method did not run again");
-            if (found.effect() == Effect.LIVE)
-                found = startupReads.analyzeProperty(bean, key).orElse(found);
-            attempt.report(Set.of(key), found);
-        }
+        for (ConfigurationPropertyName key : keys)
+            attempt.report(Set.of(key), rebinder.wasSkipped(key) ? skipped : judgeRebound(bean, key));
         return instance;
+    }
+
+    /** Returns the finding for a key that a setter of the bean receives. */
+    private Finding judgeRebound(PropertiesBean bean, ConfigurationPropertyName key) {
+        Finding found = usage.ofRebound(bean, key);
+        if (found.effect() != Effect.LIVE) return found;
+        if (findCallbacks(bean).areSkipped())
+            return finding(
+                    bean,
+                    Effect.UNKNOWN,
+                    bean.type().getSimpleName() + " has the value, but its init method did not run again");
+        return startupReads.analyzeProperty(bean, key).orElse(found);
+    }
+
+    private static InitCallbacks findCallbacks(PropertiesBean bean) {
+        return new InitCallbacks(bean.isAnnotatedClass() ? bean.type() : Object.class);
     }
 }

@@ -5,6 +5,7 @@ import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigGuard;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyForecast;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
@@ -15,6 +16,7 @@ import dev.attune.spring.source.KeyReadLog.KeyReader;
 import dev.attune.spring.source.PropertyDiff;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -49,6 +52,7 @@ public final class ReleaseSwitch
     private final @Nullable LiveValues values;
     private final ConfigurableApplicationContext context;
     private final ConfigurableEnvironment environment;
+    private final SpringMetadata metadata;
     private final KeyStatusResolver statusResolver;
     private final List<ReleaseStep> steps = new CopyOnWriteArrayList<>();
     private final List<Config.Registration> registrations = new ArrayList<>();
@@ -70,7 +74,8 @@ public final class ReleaseSwitch
         this.values = values;
         this.context = context;
         this.environment = context.getEnvironment();
-        this.statusResolver = new KeyStatusResolver(context.getBeanFactory(), connection.reads());
+        this.metadata = new SpringMetadata(context);
+        this.statusResolver = new KeyStatusResolver(context.getBeanFactory(), connection.reads(), metadata);
     }
 
     @Override
@@ -79,7 +84,7 @@ public final class ReleaseSwitch
         AdapterRegistry enabled = new AdapterRegistry(context);
         adapters = enabled;
         ConditionStep conditions = new ConditionStep(context);
-        PropertiesStep properties = beans.createStep(conditions::isTurnedOff);
+        PropertiesStep properties = beans.createStep(metadata, conditions::isTurnedOff);
         properties.logHoldersOfValueObjects();
         steps.add(properties);
         steps.add(conditions);
@@ -108,7 +113,7 @@ public final class ReleaseSwitch
         started = true;
 
         synchronized (lock) {
-            participants.forEach(Participant::forecast);
+            participants.forEach(Participant::declareEffects);
         }
     }
 
@@ -154,7 +159,7 @@ public final class ReleaseSwitch
         }
 
         /** Tells the server which keys would not take effect. The result depends on the set of keys, not on their values. */
-        void forecast() {
+        void declareEffects() {
             Set<String> all = applied.keys().keySet();
             if (!started || all.equals(forecastKeys)) return;
             Set<String> keys = findKeysToForecast();
@@ -163,10 +168,8 @@ public final class ReleaseSwitch
             try {
                 if (all.size() <= KeyForecast.KEYS_MAX)
                     effects = connection.inspect(application, applied, () -> {
-                        ReleaseAttempt attempt = new ReleaseAttempt(
-                                PropertyDiff.ofKeys(connection, environment, application, applied, keys),
-                                connection.reads());
-                        steps.forEach(step -> step.forecast(attempt));
+                        ReleaseAttempt attempt =
+                                forecastSteps(PropertyDiff.ofKeys(connection, environment, application, applied, keys));
                         return statusResolver.forecast(
                                 attempt, usesSdkDirectly() || ReleaseEvents.hasListeners(context));
                     });
@@ -198,17 +201,62 @@ public final class ReleaseSwitch
             }
         }
 
-        /** Abstains if the values could read a secret of this process through a placeholder, or run code as an expression. */
+        /** Returns the keys that could read a secret of this process through a placeholder, or run code as an expression. */
         @Override
-        public Optional<ConfigGuard> findDryRunGuard(ConfigChange change) {
+        public Map<String, String> findUncheckableKeys(ConfigChange change) {
             synchronized (lock) {
                 ConfigChange effective = new ConfigChange(applied, change.after());
-                if (connection.addsPlaceholder(application, effective)) return Optional.empty();
+                Map<String, String> found = new HashMap<>();
+                KeyHints hints = statusResolver.createHints();
+                for (String key : connection.listNewPlaceholders(application, effective)) {
+                    String hint = applied.keys().containsKey(key) ? "" : hints.suggest(key);
+                    found.put(key, "a dry run resolves no new placeholder" + (hint.isEmpty() ? "" : "; " + hint));
+                }
+                if (!found.isEmpty()) return found;
                 PropertyDiff diff = new PropertyDiff(connection, environment, application, effective);
-                if (connection.inspect(
-                        application, change.after(), () -> steps.stream().anyMatch(step -> step.feedsExpression(diff))))
-                    return Optional.empty();
+                Set<ConfigurationPropertyName> inputs =
+                        connection.inspect(application, change.after(), () -> steps.stream()
+                                .flatMap(step -> step.findExpressionInputs(diff).stream())
+                                .collect(Collectors.toSet()));
+                List<String> keys = diff.releasedKeys().stream()
+                        .filter(key -> inputs.contains(PropertyDiff.nameOf(key)))
+                        .toList();
+                // An input can change without its key, for example if a list in another file hides it.
+                for (String key : keys.isEmpty() && !inputs.isEmpty() ? diff.releasedKeys() : keys)
+                    found.put(key, "a dry run evaluates no expression");
+                return found;
             }
+        }
+
+        @Override
+        public List<ChangeForecast.Entry> forecast(ConfigChange change) {
+            synchronized (lock) {
+                PropertyDiff diff = diff(applied, change.after());
+                return connection
+                        .inspect(application, change.after(), () -> statusResolver.forecastChange(forecastSteps(diff)))
+                        .stream()
+                        .filter(each -> !isLeftToSdk(diff, each.status()))
+                        .toList();
+            }
+        }
+
+        private ReleaseAttempt forecastSteps(PropertyDiff diff) {
+            ReleaseAttempt attempt = new ReleaseAttempt(diff, connection.reads());
+            steps.forEach(step -> step.forecast(attempt));
+            return attempt;
+        }
+
+        /** The SDK knows best whether the application reads a key through the injected {@link Config}, unless the key is misspelled. */
+        private boolean isLeftToSdk(PropertyDiff diff, KeyStatus status) {
+            boolean hinted = diff.changedKeys().contains(status.key())
+                    && !status.detail().isEmpty();
+            return status.effect() == Effect.NOT_READ && !hinted && usesSdkDirectly();
+        }
+
+        /** Abstains if an unsafe key could not be left out, as when its file is deleted. */
+        @Override
+        public Optional<ConfigGuard> findDryRunGuard(ConfigChange change) {
+            if (!findUncheckableKeys(change).isEmpty()) return Optional.empty();
             return Optional.of(proposed -> {
                 synchronized (lock) {
                     return validate(proposed, true);
@@ -245,9 +293,7 @@ public final class ReleaseSwitch
         }
 
         private void requireNoRestart(PropertyDiff diff) {
-            ReleaseAttempt attempt = new ReleaseAttempt(diff, connection.reads());
-            steps.forEach(step -> step.forecast(attempt));
-            List<String> keys = statusResolver.listKeysNeedingRestart(attempt);
+            List<String> keys = statusResolver.listKeysNeedingRestart(forecastSteps(diff));
             if (!keys.isEmpty())
                 throw new IllegalArgumentException(
                         "the change needs a restart, and " + REJECT_UNVERIFIED + " is set: " + String.join(", ", keys));
@@ -263,7 +309,7 @@ public final class ReleaseSwitch
         public void apply(ConfigChange change) {
             synchronized (lock) {
                 switchTo(change);
-                forecast();
+                declareEffects();
             }
         }
 
@@ -283,8 +329,7 @@ public final class ReleaseSwitch
             }
             applied = change.after();
             statuses = statusResolver.resolve(attempt, event::wasQueried);
-            // The SDK knows best whether the application reads a key through the injected Config.
-            if (usesSdkDirectly()) statuses.removeIf(each -> each.effect() == Effect.NOT_READ);
+            statuses.removeIf(each -> isLeftToSdk(attempt.diff(), each));
             log(event);
             for (String key : change.changedKeys())
                 if (!attempt.diff().releasedKeys().contains(key))

@@ -29,7 +29,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds code that read a field of a bean while the application started. What that code built keeps the old value when a release sets the
- * field. It follows calls within the bean and within the beans that depend on it. Not thread-safe.
+ * field. It follows calls within the bean and within the beans that depend on it. Where the bean is passed on to other code, it
+ * assumes a read. Not thread-safe.
  */
 final class StartupReadAnalyzer {
     private static final Set<String> STARTUP_ANNOTATIONS = Set.of("PostConstruct", "Autowired", "Inject", "Resource");
@@ -51,30 +52,115 @@ final class StartupReadAnalyzer {
                 .or(() -> search.findReader(findStartupCodeOfDependents(bean)))
                 .map(reader -> search.isReadOnlyBy(own)
                         ? Finding.ofSingleRead(bean, bean + " in " + describe(reader))
-                        : mayBeCopied(bean, reader));
+                        : mayBeCopied(bean, reader))
+                .or(() -> findEscape(bean, type));
     }
 
-    /** Returns the finding for a key of a properties bean that startup code has read. The bean's init methods run again, and do not count. */
+    /** Returns the finding for a key of a properties bean that startup code has read. Init methods that run again do not count. */
     Optional<Finding> analyzeProperty(PropertiesBean bean, ConfigurationPropertyName key) {
-        if (!bean.isAnnotatedClass() || !bean.prefix().isAncestorOf(key)) return Optional.empty();
+        if (!bean.prefix().isAncestorOf(key)) return Optional.empty();
         String property = key.getElement(bean.prefix().getNumberOfElements(), ConfigurationPropertyName.Form.UNIFORM);
-        Optional<Finding> shared = analyzeSetter(bean.name(), bean.type(), "set" + property);
+        List<MethodIndex.Body> setters = findMethods(bean.type(), "set" + property);
+        Optional<Finding> shared = findStaticWrite(bean.name(), setters);
         if (shared.isPresent()) return shared;
         List<Executable> code = findStartupCodeOfDependents(bean.name());
         findStartupCode(bean.type()).stream()
-                .filter(each -> each.isAnnotationPresent(Bean.class))
+                .filter(each -> !bean.isAnnotatedClass() || !isInitMethod(each))
                 .forEach(code::add);
-        return new Search(index(bean.type()), property::equalsIgnoreCase)
+        List<String> fields = listWrittenFields(setters);
+        return new Search(index(bean.type()), field -> field.equalsIgnoreCase(property) || fields.contains(field))
                 .findReader(code)
-                .map(reader -> mayBeCopied(bean.name(), reader));
+                .map(reader -> mayBeCopied(bean.name(), reader))
+                .or(() -> findEscape(bean.name(), bean.type()));
     }
 
-    /** Returns the finding for a method that stores its value in a static field. Any class may have read such a field. */
+    private static boolean isInitMethod(Executable code) {
+        return code.getName().equals("afterPropertiesSet")
+                || Arrays.stream(code.getAnnotations())
+                        .anyMatch(each -> each.annotationType().getSimpleName().equals("PostConstruct"));
+    }
+
+    /** Returns the finding for a {@code @Value} method, from the fields in which it stores its value. */
     Optional<Finding> analyzeSetter(String bean, Class<?> type, String method) {
-        String start = method + "(";
+        List<MethodIndex.Body> setters = findMethods(type, method);
+        List<Executable> code = findStartupCodeOfDependents(bean);
+        findStartupCode(type).stream()
+                .filter(each -> !each.getName().equals(method))
+                .forEach(code::add);
+        return findStaticWrite(bean, setters)
+                .or(() -> new Search(index(type), listWrittenFields(setters)::contains)
+                        .findReader(code)
+                        .map(reader -> mayBeCopied(bean, reader)))
+                .or(() -> findEscape(bean, type));
+    }
+
+    private List<MethodIndex.Body> findMethods(Class<?> type, String name) {
+        String start = name + "(";
         return index(type).bodies().entrySet().stream()
                 .filter(each -> each.getKey().regionMatches(true, 0, start, 0, start.length()))
-                .flatMap(each -> each.getValue().staticWrites().stream())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static List<String> listWrittenFields(List<MethodIndex.Body> methods) {
+        return methods.stream()
+                .flatMap(each -> each.writes().stream())
+                .map(MethodIndex.Reference::name)
+                .toList();
+    }
+
+    /** Returns the finding for a bean that startup code stores in a static field, or passes to code that is not searched. */
+    private Optional<Finding> findEscape(String bean, Class<?> type) {
+        MethodIndex own = index(type);
+        List<Executable> code = new ArrayList<>(findStartupCode(type));
+        code.addAll(List.of(ClassUtils.getUserClass(type).getDeclaredConstructors()));
+        code.addAll(findStartupCodeOfDependents(bean));
+        Predicate<MethodIndex.Reference> searched = call -> own.owns(call)
+                || code.stream()
+                        .anyMatch(each -> index(each.getDeclaringClass()).owns(call)
+                                && MethodIndex.signatureOf(each).equals(call.name()));
+        for (Executable each : code) {
+            MethodIndex caller = index(each.getDeclaringClass());
+            // A dependent in a static field exposes the bean too.
+            Predicate<MethodIndex.Handover> escapes = object -> object.toStaticField()
+                    ? own.owns(object) || caller.owns(object)
+                    : own.owns(object) && !caller.owns(object.receiver()) && !searched.test(object.receiver());
+            if (reaches(own, each, body -> body.handovers().stream().anyMatch(escapes)))
+                return Optional.of(new Finding(
+                        bean,
+                        Effect.UNKNOWN,
+                        "the field has the value, but " + describe(each)
+                                + " passes the bean to code that may have copied the old one"));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether a method passes a test, or one that it calls in its own class or in the bean's. */
+    private boolean reaches(MethodIndex bean, Executable start, Predicate<MethodIndex.Body> test) {
+        return reaches(bean, index(start.getDeclaringClass()), MethodIndex.signatureOf(start), test, new HashSet<>());
+    }
+
+    private static boolean reaches(
+            MethodIndex bean,
+            MethodIndex caller,
+            String signature,
+            Predicate<MethodIndex.Body> test,
+            Set<MethodIndex.Reference> visited) {
+        MethodIndex.Body body = caller.bodies().get(signature);
+        if (body == null) return false;
+        if (test.test(body)) return true;
+        for (MethodIndex.Reference call : body.calls()) {
+            MethodIndex callee = bean.owns(call) ? bean : caller;
+            if (callee.owns(call) && visited.add(call) && reaches(bean, callee, call.name(), test, visited))
+                return true;
+        }
+        return false;
+    }
+
+    /** Any class may have read a static field. */
+    private static Optional<Finding> findStaticWrite(String bean, List<MethodIndex.Body> setters) {
+        return setters.stream()
+                .flatMap(each -> each.staticWrites().stream())
                 .findFirst()
                 .map(field -> new Finding(
                         bean,
@@ -150,8 +236,7 @@ final class StartupReadAnalyzer {
 
         Optional<Executable> findReader(List<Executable> code) {
             return code.stream()
-                    .filter(each ->
-                            reaches(index(each.getDeclaringClass()), MethodIndex.signatureOf(each), new HashSet<>()))
+                    .filter(each -> reaches(owner, each, this::reads))
                     .findFirst();
         }
 
@@ -167,17 +252,6 @@ final class StartupReadAnalyzer {
 
         private boolean reads(MethodIndex.Body body) {
             return body.fields().stream().anyMatch(each -> owner.owns(each) && field.test(each.name()));
-        }
-
-        private boolean reaches(MethodIndex caller, String signature, Set<MethodIndex.Reference> visited) {
-            MethodIndex.Body body = caller.bodies().get(signature);
-            if (body == null) return false;
-            if (reads(body)) return true;
-            for (MethodIndex.Reference call : body.calls()) {
-                MethodIndex callee = owner.owns(call) ? owner : caller;
-                if (callee.owns(call) && visited.add(call) && reaches(callee, call.name(), visited)) return true;
-            }
-            return false;
         }
     }
 }

@@ -237,8 +237,8 @@ final class StartupRules {
         }
     }
 
-    StartupRules(ApplicationContext context, KeyReadLog reads) {
-        this.declaredTypes = new MetadataTypeChecker(context, reads);
+    StartupRules(ApplicationContext context, KeyReadLog reads, SpringMetadata metadata) {
+        this.declaredTypes = new MetadataTypeChecker(context, reads, metadata);
         this.context = context;
     }
 

@@ -325,7 +325,14 @@ public final class AttuneConnection implements AutoCloseable {
 
     /** Returns whether a change adds a placeholder to any imported document of an application, active or not. */
     public boolean addsPlaceholder(String name, ConfigChange change) {
-        return listImports(name).anyMatch(each -> each.addsPlaceholder(change));
+        return !listNewPlaceholders(name, change).isEmpty();
+    }
+
+    /** Returns the keys for which {@link #addsPlaceholder} is true. */
+    public List<String> listNewPlaceholders(String name, ConfigChange change) {
+        return listImports(name)
+                .flatMap(each -> each.listNewPlaceholders(change).stream())
+                .toList();
     }
 
     private Stream<ImportedFiles> listImports(String name) {

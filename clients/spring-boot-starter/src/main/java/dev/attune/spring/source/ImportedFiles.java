@@ -182,8 +182,10 @@ final class ImportedFiles {
                 .toList();
     }
 
-    boolean addsPlaceholder(ConfigChange change) {
-        return !listPlaceholders(change.before()).containsAll(listPlaceholders(change.after()));
+    List<String> listNewPlaceholders(ConfigChange change) {
+        Set<Map.Entry<String, String>> added = listPlaceholders(change.after());
+        added.removeAll(listPlaceholders(change.before()));
+        return added.stream().map(Map.Entry::getKey).toList();
     }
 
     private Set<Map.Entry<String, String>> listPlaceholders(ConfigSnapshot state) {

@@ -136,6 +136,11 @@ public final class KeyReadLog {
         observers.add(observer);
     }
 
+    /** Returns the keys that were looked up, in order. */
+    public List<String> listKeys() {
+        return readers.keySet().stream().sorted().toList();
+    }
+
     /** Returns whether the log has stopped accepting new keys. */
     public boolean isFull() {
         return readers.size() >= KEYS_MAX;

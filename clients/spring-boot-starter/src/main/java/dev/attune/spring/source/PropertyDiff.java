@@ -156,6 +156,22 @@ public final class PropertyDiff {
         return ConfigurationPropertyName.adapt(key, '.');
     }
 
+    /** Returns whether this is the difference of {@link #ofKeys}. */
+    public boolean isHypothetical() {
+        return hypothetical;
+    }
+
+    /** Returns whether a key changes because no imported file sets it any longer. A list that only gets shorter does not count. */
+    public boolean isRemoved(String key) {
+        if (!changedKeys.contains(key) || key.matches(".*\\[[1-9]\\d*].*")) return false;
+        return connection.inspect(application, change.after(), () -> {
+            PropertyView.Winner winner = after.findWinner(key);
+            return winner == null
+                    ? !after.hasValueBelow(nameOf(key))
+                    : connection.source(winner.source().getName()) == null;
+        });
+    }
+
     /** Returns the keys that changed in the files, whether or not their effective value changed. */
     public Set<String> releasedKeys() {
         return Collections.unmodifiableSet(releasedKeys);

@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param inactiveExample the keys of one such instance
  * @param reconnecting the applications whose last voter on this node has just lost its connection
  * @param unaffected the applications with a voter for which the write changes nothing
+ * @param forecasts empty except in a dry run
  */
 public record NodeTally(
         long version,
@@ -32,11 +33,14 @@ public record NodeTally(
         int inactive,
         String inactiveExample,
         Set<String> reconnecting,
-        Set<String> unaffected) {
-    public static final NodeTally UNKNOWN = new NodeTally(0, Map.of(), List.of(), List.of(), 0, "", Set.of(), Set.of());
+        Set<String> unaffected,
+        List<ForecastGroup> forecasts) {
+    public static final NodeTally UNKNOWN =
+            new NodeTally(0, Map.of(), List.of(), List.of(), 0, "", Set.of(), Set.of(), List.of());
 
     public NodeTally {
-        // A node of an earlier version does not send it.
+        // A node of an earlier version does not send these.
+        forecasts = Objects.requireNonNullElse(forecasts, List.of());
         unaffected = Objects.requireNonNullElse(unaffected, Set.of());
     }
 
@@ -68,6 +72,6 @@ public record NodeTally(
         List<Response> unasked = others.stream()
                 .map(each -> each.state().hasNotResponded() ? each.with(Response.State.SILENT, "") : each)
                 .toList();
-        return new NodeTally(0, Map.of(), unasked, joined, 0, "", Set.of(), Set.of());
+        return new NodeTally(0, Map.of(), unasked, joined, 0, "", Set.of(), Set.of(), List.of());
     }
 }

@@ -31,6 +31,7 @@ public final class NodeVotes<V> {
     private final Set<V> disconnected = new LinkedHashSet<>();
     private final List<String> joined = new ArrayList<>();
     private final Set<String> unaffected = new TreeSet<>();
+    private final NodeForecasts<V> forecasts = new NodeForecasts<>();
     private boolean published;
     private int awaited;
     private boolean interrupted;
@@ -71,6 +72,7 @@ public final class NodeVotes<V> {
         boolean current = published
                 ? answer.step() == LAST_STEP && Directive.Kind.COMMIT.takes(answer.kind())
                 : answer.step() == VOTE_STEP && Directive.Kind.PREPARE.takes(answer.kind());
+        if (current && answer.forecast() != null) forecasts.add(voter, last.application(), answer.forecast());
         if (current || answer.kind() == Answer.Kind.REJECTED) record(voter, last.with(answer));
     }
 
@@ -120,7 +122,8 @@ public final class NodeVotes<V> {
                 own.inactive(),
                 own.inactiveExample(),
                 reconnecting,
-                new TreeSet<>(unaffected));
+                new TreeSet<>(unaffected),
+                forecasts.listGroups(responses::containsKey));
     }
 
     private void record(V voter, @Nullable Response next) {

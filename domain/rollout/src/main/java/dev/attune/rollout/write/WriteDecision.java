@@ -70,6 +70,13 @@ public final class WriteDecision {
         tallies.replaceAll((node, votes) -> votes.beforeReports());
     }
 
+    /** Returns the forecasts that the instances have sent with their votes on a dry run. */
+    public List<ForecastGroup> listForecasts() {
+        return tallies.values().stream()
+                .flatMap(each -> each.forecasts().stream())
+                .toList();
+    }
+
     public List<String> listNodes() {
         return List.copyOf(expected.keySet());
     }

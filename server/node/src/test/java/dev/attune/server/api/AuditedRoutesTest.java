@@ -161,6 +161,7 @@ final class AuditedRoutesTest {
             "compareSource",
             "dryRunSource",
             "voteOnSource",
+            "voteOnEdits",
             "checkImport",
             "checkFile");
 
@@ -224,6 +225,7 @@ final class AuditedRoutesTest {
     private static void sourcesAndCatalog(Caller as) throws Exception {
         String source = "/api/v1/envs/applied/sources/git";
         String files = "[{\"path\":\"a/default/a.txt\",\"origin\":\"a\",\"base64\":\"YQ==\"}]";
+        as.done("POST", "/api/v1/envs/applied/vote", body("voted.txt", "a"));
         as.done("POST", source + "/compare", "{\"files\":" + files + "}");
         as.done("POST", source + "/vote", "{\"release\":false,\"changes\":[" + files + "]}");
         as.done("POST", source + "/dry-run", "{\"release\":true,\"changes\":[" + files + "]}");

@@ -222,10 +222,9 @@ final class ChangeReleases {
     }
 
     /** Collects the votes of the running instances on an open change, as a dry run. */
-    DryRunVote voteOnDryRun(StoredChange held) {
-        List<Bytes> texts = stored.texts(held.environment(), held.change());
-        List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
-        return pipeline.voteOnDryRun(new Batch(edits, draft(held.change(), "check"), Clearance.FULL));
+    DryRunVote voteOnDryRun(String environment, Change change, List<Bytes> texts) {
+        List<FileEdit> edits = pipeline.rebase(items(environment, change, texts));
+        return pipeline.voteOnDryRun(new Batch(edits, draft(change, "check"), Clearance.FULL));
     }
 
     /** A rollout writes the settings when it commits, which is too late to refuse them. */

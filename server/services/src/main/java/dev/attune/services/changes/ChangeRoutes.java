@@ -60,6 +60,12 @@ public final class ChangeRoutes implements Routes {
                 .accepts(ChangeRequest.class)
                 .returns(201, ChangeInfo.class)
                 .summary("Creates a draft that edits one or more files."));
+        table.add(Route.post("/api/v1/envs/{env}/vote", Permission.PUBLISH, "voteOnEdits", this::voteOnEdits)
+                .body(Route.BODY_BYTES_CAP)
+                .needs(Verb.EDIT)
+                .accepts(ChangeRequest.class)
+                .returns(200, VoteResponse.class)
+                .summary("Asks the running instances to validate edits and forecast their effect. Stores nothing."));
         table.add(Route.get(CHANGES, Permission.READ, "listChanges", this::list)
                 .needs(Verb.READ)
                 .query("state", "only those in one of these states, as in REVIEW,APPROVED")
@@ -274,7 +280,15 @@ public final class ChangeRoutes implements Routes {
         return Reply.json(
                 200,
                 changes.voteOnDryRun(request.principal(), environment(request), id(request))
-                        .toResponse());
+                        .toResponse(request.principal(), environment(request)));
+    }
+
+    private Reply voteOnEdits(Request request) {
+        List<ChangeService.Text> edits = ChangeJson.readEdits(request.json(ChangeRequest.class));
+        return Reply.json(
+                200,
+                changes.voteOnEdits(request.principal(), environment(request), edits)
+                        .toResponse(request.principal(), environment(request)));
     }
 
     private Reply rollOut(Request request) {

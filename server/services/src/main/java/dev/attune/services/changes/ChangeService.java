@@ -478,7 +478,16 @@ public final class ChangeService {
         StoredChange held = readAuthorized(caller, Verb.READ, environment, id);
         if (!held.change().state().isOpen())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Change " + id + " is not open.");
-        return releases.voteOnDryRun(held);
+        return releases.voteOnDryRun(environment, held.change(), stored.texts(environment, held.change()));
+    }
+
+    /** Works like {@link #voteOnDryRun}, for edits that are not stored. */
+    public DryRunVote voteOnEdits(Principal caller, String environment, List<Text> given) {
+        List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
+        Change change = draft(generateId(), caller, "", clock.millis(), texts);
+        validate(environment, change, texts);
+        return releases.voteOnDryRun(
+                environment, change, texts.stream().map(Text::text).toList());
     }
 
     /** Releases a change as it was approved: by its planned rollout, its rollout policy or the default strategy of the environment. */

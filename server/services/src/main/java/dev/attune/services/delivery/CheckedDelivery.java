@@ -3,6 +3,7 @@ package dev.attune.services.delivery;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
@@ -13,7 +14,6 @@ import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
-import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.CallerDeadline;
@@ -24,6 +24,7 @@ import dev.attune.services.instances.VoterPresence;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.DryRunVote;
@@ -161,7 +162,7 @@ public final class CheckedDelivery implements InstanceDelivery {
             return DryRunVote.unchecked("the changed files exceed " + (PROPOSAL_BYTES_MAX >> 20) + " MiB");
         if (!store.supports(ClusterFeature.VOTE_QUERIES)) return DryRunVote.unchecked("not all nodes are upgraded");
         memory.requireRoom(proposal.measure());
-        FleetTally votes = waiting.run(false, () -> {
+        return waiting.run(false, () -> {
             try (Poll poll = new Poll(
                     local,
                     peers,
@@ -169,26 +170,24 @@ public final class CheckedDelivery implements InstanceDelivery {
                     proposal,
                     RestartScope.NONE,
                     WriteTimeouts.DRY_RUN)) {
-                return poll.voteOnDryRun(revision).tally();
+                FleetTally votes = poll.voteOnDryRun(revision).tally();
+                return new DryRunTally(votes, poll.listForecasts(), listUnchecked(proposal, votes)).toVote();
             }
         });
-        return describe(votes);
     }
 
-    private static DryRunVote describe(FleetTally votes) {
-        Optional<String> objection = votes.findObjection();
-        if (objection.isPresent()) return new DryRunVote(DryRunVote.Outcome.REJECTED, objection.get());
-        Optional<String> unvoted =
-                votes.describeSilence(FleetRules.listUnvoted(votes, Response.State::hasNotResponded)::contains);
-        if (unvoted.isPresent()) return DryRunVote.unchecked(unvoted.get());
-        if (votes.countAgreed() == 0)
-            return votes.describeAbstentions().map(DryRunVote::unchecked).orElse(DryRunVote.NO_VOTERS);
-        return new DryRunVote(
-                DryRunVote.Outcome.ACCEPTED,
-                "accepted by " + votes.countAgreed() + " of " + votes.countAll() + " instances"
-                        + votes.describeAbstentions()
-                                .map(others -> "; " + others)
-                                .orElse(""));
+    /** Returns the affected applications without a vote. The owner of a public file often has no instances, and needs none. */
+    private Set<String> listUnchecked(ProposedWrite proposal, FleetTally votes) {
+        Set<String> applications = FleetRules.listUnvoted(votes, any -> true);
+        for (Coordinate file : proposal.listFiles()) {
+            if (votes.agreed().containsKey(file.application()) || applications.contains(file.application())) continue;
+            boolean shared = store.one(
+                            FileSettings.key(file.environment(), file.application(), file.file()), ReadLevel.STALE)
+                    .map(stored -> FileSettings.decode(stored.value()).shared())
+                    .orElse(false);
+            if (!shared) applications.add(file.application());
+        }
+        return applications;
     }
 
     /** Hands the writes of failed nodes over to rollouts. The leader calls this every second. */

@@ -73,6 +73,10 @@ public final class ProposedWrite {
         parsed.values().forEach(Loaded::evict);
     }
 
+    public List<Coordinate> listFiles() {
+        return List.copyOf(pointers.keySet());
+    }
+
     Map<Coordinate, Pointer> pointers() {
         return pointers;
     }

@@ -3,6 +3,7 @@ package dev.attune.services.votes;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.model.rollout.RestartScope;
+import dev.attune.rollout.write.ForecastGroup;
 import dev.attune.rollout.write.NodeTally;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteTimeouts;
@@ -13,6 +14,7 @@ import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.RoundRequest.Step;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +70,11 @@ public final class Poll implements AutoCloseable {
     public WriteVerdict voteOnDryRun(long plannedRevision) {
         step = Step.DRY_RUN;
         return vote(plannedRevision);
+    }
+
+    /** Returns the forecasts of a dry run. */
+    public List<ForecastGroup> listForecasts() {
+        return decision.listForecasts();
     }
 
     /** Notes that the write was published at this revision. The instances then have this long for their reports. */

@@ -23,6 +23,7 @@ final class ChangeRows {
     }
 
     static void addTo(ServiceMatrix matrix, ChangeService changes) {
+        matrix.row("ChangeService.voteOnEdits/3", Set.of(Verb.EDIT), by -> changes.voteOnEdits(by, "prod", List.of()));
         matrix.row("ChangeService.create/4", Set.of(Verb.EDIT), by -> changes.create(by, "prod", "", List.of()));
         matrix.row(
                 "ChangeService.create/6",

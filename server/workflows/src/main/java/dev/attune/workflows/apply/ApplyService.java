@@ -218,12 +218,12 @@ public final class ApplyService {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
         if (rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE)
             return DryRunVote.unchecked("the environment's strategy is immediate")
-                    .toResponse();
+                    .toResponse(caller, source.environment());
         ReadLevel level = catchUp(source);
         ApplyDryRun dryRun = startDryRun(caller, source, request, level);
         dryRun.run(request.changes());
         return pipeline.voteOnDryRun(source.environment(), dryRun.listWrites(), Math.max(1, level.minRevision()))
-                .toResponse();
+                .toResponse(caller, source.environment());
     }
 
     private ApplyDryRun startDryRun(Principal caller, SourceRef source, DryRunRequest request, ReadLevel level) {

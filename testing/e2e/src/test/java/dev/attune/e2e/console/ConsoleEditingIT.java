@@ -499,6 +499,23 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
+    void releaseDialog_showsTheForecast() throws Exception {
+        server.put("forecast", "shop", "a.properties", "size=1\n");
+        try (Config instance = server.config("shop-1", "forecast", "shop")) {
+            instance.onChange("size", (before, after) -> {});
+            browser.open("envs/forecast/apps/shop/files/a.properties");
+            setValue("size", "2");
+            browser.click("Review and release");
+
+            browser.sees("1 × shop");
+            browser.holds("document.querySelector('dialog').innerText.includes('Live')");
+            browser.click("Close");
+            browser.click("Discard");
+            browser.confirm("Discard");
+        }
+    }
+
+    @Test
     void poolPolicy_isCreatedFromTheForm() {
         server.put("tuned", "orders", "db.properties", "spring.datasource.hikari.maximum-pool-size=10\n");
         browser.open("envs/tuned/policies");

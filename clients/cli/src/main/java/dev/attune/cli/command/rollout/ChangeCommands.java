@@ -28,6 +28,7 @@ import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.ApiResponse;
+import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
 import dev.attune.model.Bytes;
@@ -252,8 +253,7 @@ public final class ChangeCommands {
                     out.append("conflict: " + file + " has a newer release that cannot be merged with this change\n");
                 if (Set.of("DRAFT", "REVIEW", "APPROVED").contains(change.state())) {
                     ApiRequest vote = ApiRequest.get(path(environment).resolve(id, "vote"));
-                    out.append("instances: "
-                            + SafeText.of(DryRunVotes.request(client, vote).summary()) + "\n");
+                    out.append("instances: " + ForecastText.describe(DryRunVotes.request(client, vote)) + "\n");
                 }
                 for (var each : change.edits()) out.append(difference(client, each));
                 for (var each : orEmpty(details.comments()))

@@ -1,6 +1,9 @@
 package dev.attune.cli.command.rollout;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.ApiValues;
+import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
@@ -8,6 +11,7 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.DryRunVotes;
 import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ComparisonText;
@@ -16,7 +20,10 @@ import dev.attune.cli.command.support.EnvironmentPair;
 import dev.attune.cli.command.support.ExposedReleaseOffer;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TransferOptions;
+import dev.attune.cli.command.support.WarningOption;
 import dev.attune.cli.output.ApiResponse;
+import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.ForecastText;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -70,6 +77,9 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
     TransferOptions transfer = new TransferOptions();
 
     @Mixin
+    WarningOption warnings = new WarningOption();
+
+    @Mixin
     MessageOption message = new MessageOption();
 
     @Mixin
@@ -77,6 +87,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        warnings.requireDryRun(dryRun);
         EnvironmentPair pair = EnvironmentPair.parse(source, target, cluster);
         ApiClient client = context.client();
         StartRolloutRequest strategy =
@@ -84,6 +95,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
         boolean ask = context.terminal().interactive() && !yes && !dryRun && !context.json();
         ApiResponse<PromoteResponse> response = send(client, pair, dryRun || ask, null, strategy);
         if (!context.json()) context.answer(response, plan -> ComparisonText.format(pair.to(), plan));
+        if (dryRun && response.body().outcome().equals("planned")) return finishDryRun(client, pair.to(), response);
         if (ask && response.body().outcome().equals("planned")) {
             if (!context.terminal().confirm("Promote to " + pair.to() + "?")) {
                 context.terminal().say("Nothing was changed.");
@@ -109,6 +121,29 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                 if (each.keys().stream().anyMatch(ComparedKey::secret))
                     ExposedReleaseOffer.print(
                             context, new Coordinate(pair.to(), each.application(), each.cluster(), each.file()));
+        return 0;
+    }
+
+    private int finishDryRun(ApiClient client, String environment, ApiResponse<PromoteResponse> plan) {
+        List<ChangeRequest.Edit> edits = plan.body().files().stream()
+                .filter(PromoteResponse.File::changed)
+                .map(each -> new ChangeRequest.Edit(
+                        each.application(),
+                        each.cluster(),
+                        each.file(),
+                        each.targetRelease(),
+                        each.text(),
+                        each.base64()))
+                .toList();
+        VoteResponse vote = DryRunVotes.request(
+                client,
+                ApiRequest.json(
+                        "POST", ApiPath.environment(environment).resolve("vote"), new ChangeRequest(null, edits)));
+        ObjectNode report = plan.json().deepCopy();
+        report.set("vote", CliJson.tree(vote));
+        context.answer(report, () -> describeOutcome(environment, plan.body()));
+        context.terminal().say(ForecastText.describe(vote));
+        warnings.check(vote);
         return 0;
     }
 

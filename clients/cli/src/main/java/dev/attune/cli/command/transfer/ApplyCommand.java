@@ -15,10 +15,11 @@ import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TransferOptions;
+import dev.attune.cli.command.support.WarningOption;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.cli.migration.SourceSystem;
 import dev.attune.cli.output.CliJson;
-import dev.attune.cli.output.SafeText;
+import dev.attune.cli.output.ForecastText;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -106,6 +107,9 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
     TransferOptions transfer = new TransferOptions();
 
     @Mixin
+    WarningOption warnings = new WarningOption();
+
+    @Mixin
     PollOptions poll = new PollOptions();
 
     @Mixin
@@ -141,6 +145,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        warnings.requireDryRun(dryRun);
         poll.requireConsistent();
         if (poll.watch && (dryRun || check || mirror.verify || replaceSettings || !deleteSecrets.isEmpty()))
             throw new IllegalArgumentException(
@@ -226,6 +231,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         else PlanText.describe(result, environment).forEach(context.terminal()::print);
         plan.requireValid(environment, "nothing was applied");
         if (vote != null) announce(vote, source);
+        if (!plan.changes().isEmpty()) warnings.check(vote);
         if (replaceSettings && result.isComplete()) {
             if (release) rules.store(true);
             rules.describe(true).ifPresent(context.terminal()::say);
@@ -234,7 +240,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
     }
 
     private void announce(VoteResponse vote, SourceClient source) {
-        String summary = SafeText.of(vote.summary());
+        String summary = ForecastText.describe(vote);
         if (!vote.outcome().equals(VoteResponse.REJECTED)) context.terminal().say(summary);
         else if (new LevelLookup(source::client).get().enables(CompatibilityLevel.Behavior.DRY_RUN_VOTE_REFUSES))
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The release would be refused: " + summary);

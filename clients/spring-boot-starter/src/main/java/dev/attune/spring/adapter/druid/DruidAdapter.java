@@ -68,6 +68,11 @@ public final class DruidAdapter implements ComponentAdapter, BeanPostProcessor, 
     }
 
     @Override
+    public void forecast(PropertyChange change) {
+        pools.values().forEach(pool -> pool.forecast(change));
+    }
+
+    @Override
     public void apply(PropertyChange change, UndoLog undo) {
         pools.values().forEach(pool -> pool.apply(change, undo));
     }

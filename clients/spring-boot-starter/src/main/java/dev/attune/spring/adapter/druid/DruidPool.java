@@ -123,16 +123,22 @@ final class DruidPool {
         if (!change.isDryRun() && loginKeys().anyMatch(change::hasChanged)) tryLogin(binder);
     }
 
-    void apply(PropertyChange change, UndoLog undo) {
-        settings.apply(change, undo);
+    void forecast(PropertyChange change) {
         Binder binder = change.binder();
         if (!isConfigured(binder, initialSizeKey, pool.getInitialSize()))
             change.requireRestart(initialSizeKey, "the pool uses it only when it starts");
-        if (loginKeys().noneMatch(change::hasChanged)) return;
-        if (!isConfigured(binder, urlKey, pool.getUrl()) || !isConfigured(binder, usernameKey, pool.getUsername())) {
+        if (loginKeys().anyMatch(change::hasChanged) && !hasSameUrlAndUser(binder))
             loginKeys().forEach(key -> change.requireRestart(key, "a running pool keeps its URL and user"));
-            return;
-        }
+    }
+
+    private boolean hasSameUrlAndUser(Binder binder) {
+        return isConfigured(binder, urlKey, pool.getUrl()) && isConfigured(binder, usernameKey, pool.getUsername());
+    }
+
+    void apply(PropertyChange change, UndoLog undo) {
+        settings.apply(change, undo);
+        Binder binder = change.binder();
+        if (loginKeys().noneMatch(change::hasChanged) || !hasSameUrlAndUser(binder)) return;
         if (isConfigured(binder, passwordKey, pool.getPassword())) return;
         // A rollback is not validated, and must not replace a working password with a revoked one.
         tryLogin(binder);

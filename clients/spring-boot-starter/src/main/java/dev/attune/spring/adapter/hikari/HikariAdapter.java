@@ -40,6 +40,11 @@ public final class HikariAdapter implements ComponentAdapter {
     }
 
     @Override
+    public void forecast(PropertyChange change) {
+        registry.pools().forEach(pool -> pool.forecast(change));
+    }
+
+    @Override
     public void apply(PropertyChange change, UndoLog undo) {
         registry.pools().forEach(pool -> pool.apply(change, undo));
     }

@@ -119,6 +119,10 @@ final class ManagedPool {
         credentials.validate(change);
     }
 
+    void forecast(PropertyChange change) {
+        if (change.changedKeys().stream().anyMatch(this::handles)) credentials.forecast(change);
+    }
+
     void apply(PropertyChange change, UndoLog undo) {
         if (change.changedKeys().stream().noneMatch(this::handles)) return;
         boolean newLifetime = change.hasChanged(prefix + ".max-lifetime");

@@ -76,15 +76,16 @@ final class PoolCredentials {
         if (!change.isDryRun()) tryLogin(database, binder);
     }
 
+    void forecast(PropertyChange change) {
+        if (hasSameDatabase(change.binder())) return;
+        urlKeys().forEach(key -> change.requireRestart(key, "a running pool keeps its URL"));
+        keys().forEach(key -> change.requireRestart(key, "the URL has changed too"));
+    }
+
     /** Returns whether the pool got other credentials. */
     boolean apply(PropertyChange change, UndoLog undo) {
         Binder binder = change.binder();
-        if (!hasSameDatabase(binder)) {
-            urlKeys().forEach(key -> change.requireRestart(key, "a running pool keeps its URL"));
-            keys().forEach(key -> change.requireRestart(key, "the URL has changed too"));
-            return false;
-        }
-        if (keys().noneMatch(change::hasChanged)) return false;
+        if (!hasSameDatabase(binder) || keys().noneMatch(change::hasChanged)) return false;
         // A rollback is not validated, and must not replace working credentials with revoked ones.
         tryLogin(findDatabase(), binder);
         String oldUsername = pool.getUsername();

@@ -148,12 +148,16 @@ final class ManagedRegistry<E, C> {
                 || change.hasChanged(prefix + "." + section + "[" + name + "]");
     }
 
+    void forecast(PropertyChange change) {
+        for (ConfigurationPropertyName key : change.changedKeys())
+            if (handles(key) && STARTUP_PROPERTIES.contains(propertyOf(key)))
+                change.requireRestart(key.toString(), "Resilience4j reads this key at startup");
+    }
+
     void apply(PropertyChange change, UndoLog undo) {
         List<ConfigurationPropertyName> keys =
                 change.changedKeys().stream().filter(this::handles).toList();
-        for (ConfigurationPropertyName key : keys)
-            if (STARTUP_PROPERTIES.contains(propertyOf(key)))
-                change.requireRestart(key.toString(), "Resilience4j reads this key at startup");
+
         if (keys.stream().allMatch(key -> STARTUP_PROPERTIES.contains(propertyOf(key)))) return;
         ModuleProperties properties = bind(change);
         Map<String, E> instances = module.listInstances(registry());

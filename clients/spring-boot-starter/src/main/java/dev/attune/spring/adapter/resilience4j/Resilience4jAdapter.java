@@ -50,6 +50,11 @@ public final class Resilience4jAdapter implements ComponentAdapter {
     }
 
     @Override
+    public void forecast(PropertyChange change) {
+        registries.forEach(registry -> registry.forecast(change));
+    }
+
+    @Override
     public void apply(PropertyChange change, UndoLog undo) {
         registries.forEach(registry -> registry.apply(change, undo));
     }

@@ -121,16 +121,20 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
     }
 
     @Override
-    public void apply(PropertyChange change, UndoLog undo) {
-        for (ScheduledMethod method : findChanged(change)) {
-            if (method.canReschedule()) {
-                undo.add(() -> reschedule(method, false));
-                reschedule(method, false);
-            } else {
+    public void forecast(PropertyChange change) {
+        for (ScheduledMethod method : findChanged(change))
+            if (!method.canReschedule())
                 method.keys()
                         .forEach(key -> change.requireRestart(
                                 key.toString(), method.taskName() + " is not a periodic void method"));
-            }
+    }
+
+    @Override
+    public void apply(PropertyChange change, UndoLog undo) {
+        for (ScheduledMethod method : findChanged(change)) {
+            if (!method.canReschedule()) continue;
+            undo.add(() -> reschedule(method, false));
+            reschedule(method, false);
         }
     }
 

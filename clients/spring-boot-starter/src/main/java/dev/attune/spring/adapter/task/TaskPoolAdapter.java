@@ -76,9 +76,15 @@ public final class TaskPoolAdapter extends SettingsAdapter {
                                 bean::setMaxPoolSize));
     }
 
+    /** Released versions declare this method here. */
     @Override
+    @SuppressWarnings("RedundantOverride")
     public void apply(PropertyChange change, UndoLog undo) {
         super.apply(change, undo);
+    }
+
+    @Override
+    public void forecast(PropertyChange change) {
         reportOtherPools(change, EXECUTION, EXECUTOR_BEAN, ThreadPoolTaskExecutor.class);
         reportOtherPools(change, SCHEDULING, SCHEDULER_BEAN, ThreadPoolTaskScheduler.class);
     }

@@ -1,0 +1,246 @@
+package dev.attune.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.attune.api.apply.VoteResponse;
+import dev.attune.config.record.Records;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.KeyStatus;
+import dev.attune.testkit.TestServer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+/** A dry run through the server forecasts the status that each key has after the release. */
+@Timeout(120)
+@Tag("full")
+final class DryRunForecastTest {
+    private static final String FILE = "application.yaml";
+    private static TestServer server;
+
+    record Region(String endpoint) {}
+
+    @ConfigurationProperties("shop")
+    static class Shop {
+        int pageSize;
+        final Map<String, Region> regions = new HashMap<>();
+        final Map<String, String> labels = new HashMap<>();
+        List<String> hosts = List.of();
+
+        public void setPageSize(int pageSize) {
+            this.pageSize = pageSize;
+        }
+
+        public Map<String, Region> getRegions() {
+            return regions;
+        }
+
+        public Map<String, String> getLabels() {
+            return labels;
+        }
+
+        public void setHosts(List<String> hosts) {
+            this.hosts = hosts;
+        }
+    }
+
+    static class Checkout {
+        @Value("${discount:0}")
+        int discount;
+
+        @Value("${greeting:hello}")
+        String greeting = "";
+
+        @Value("#{${factor:1} * 2}")
+        int factor;
+
+        final int workers;
+
+        Checkout(@Value("${workers:1}") int workers) {
+            this.workers = workers;
+        }
+    }
+
+    static class StaticHolder implements InitializingBean {
+        static @Nullable StaticHolder instance;
+
+        @Value("${held:1}")
+        int held;
+
+        @Override
+        public void afterPropertiesSet() {
+            instance = this;
+        }
+    }
+
+    static class Worker implements InitializingBean, Runnable {
+        @Value("${passed:1}")
+        int passed;
+
+        int copy;
+
+        @Override
+        public void afterPropertiesSet() {
+            CompletableFuture.runAsync(this).join();
+        }
+
+        @Override
+        public void run() {
+            copy = passed;
+        }
+    }
+
+    static class Signing {
+        String secret = "";
+
+        public void setSecret(String secret) {
+            this.secret = secret;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableConfigurationProperties(Shop.class)
+    @Import({Checkout.class, StaticHolder.class, Worker.class})
+    static class Application {
+        @Bean
+        @ConfigurationProperties("signing")
+        Signing signing() {
+            return new Signing();
+        }
+
+        @Bean
+        StringBuilder signer(Signing signing) {
+            return new StringBuilder(signing.secret);
+        }
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = TestServer.start();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    private static ConfigurableApplicationContext run(String name, String text) throws Exception {
+        server.put(Started.ENVIRONMENT, name, FILE, text);
+        return Started.app(server, name, Application.class, "pinned=1", "spring.profiles.active=blue");
+    }
+
+    /** Asks again if a busy machine makes the instance miss the vote. */
+    private static VoteResponse vote(String name, String text) {
+        Map<String, Object> edit = Map.of("application", name, "file", FILE, "base", 1, "text", text);
+        String body = Records.write(Map.of("edits", List.of(edit))).toUtf8();
+        return await().forever()
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> {
+                            var response = Started.rest(server)
+                                    .sendAsync("POST", "/api/v1/envs/test/vote", body)
+                                    .join();
+                            assertThat(response.statusCode())
+                                    .as(response.body())
+                                    .isEqualTo(200);
+                            return Records.read(Bytes.utf8(response.body()), VoteResponse.class);
+                        },
+                        vote -> !vote.summary().contains("no response"));
+    }
+
+    private static List<String> describe(VoteResponse vote) {
+        return Objects.requireNonNull(vote.forecast()).stream()
+                .map(each -> each.key() + " " + each.effect() + (each.warning() ? "! " + each.detail() : ""))
+                .toList();
+    }
+
+    @Test
+    void forecast_equalsTheStatusAfterwards() throws Exception {
+        try (ConfigurableApplicationContext context =
+                run("equal", "{greeting: hi, discounts: 1, shop.hosts: [a, b]}")) {
+            String text =
+                    """
+                    {discount: 5, discounts: 2, workers: 2, held: 2, passed: 2, pinned: 2, signing.secret: s,
+                     shop: {pageSize: 5, page-sise: 5, hosts: [a], labels.any: x, regions.eu: {endpoint: e, zone: z}},
+                     logging: {level.forecast: info, levle.other: info, file.nmae: a.log, path: logs}}
+                    """;
+            VoteResponse vote = vote("equal", text);
+
+            assertThat(describe(vote))
+                    .as(vote.summary())
+                    .containsExactlyInAnyOrder(
+                            "discount live",
+                            "discounts not_read! ",
+                            "workers restart_required",
+                            "held unknown",
+                            "passed unknown",
+                            "pinned overridden",
+                            "signing.secret unknown",
+                            "greeting live! removed, but the application reads it; @Value of "
+                                    + Checkout.class.getName() + ".greeting",
+                            "shop.pageSize live",
+                            "shop.page-sise not_read! did you mean shop.page-size?",
+                            "shop.hosts[1] live",
+                            "shop.labels.any live",
+                            "shop.regions.eu.endpoint live",
+                            "shop.regions.eu.zone not_read! ",
+                            "logging.level.forecast live",
+                            "logging.levle.other not_read! did you mean logging.level.other?",
+                            "logging.file.nmae not_read! did you mean logging.file.name?",
+                            "logging.path not_read! the key was replaced by logging.file.path");
+            assertThat(context.getBean(Checkout.class).discount).isZero();
+
+            Started.release(server, context, text);
+            for (VoteResponse.Key each : Objects.requireNonNull(vote.forecast()))
+                assertThat(each.detail())
+                        .endsWith(Started.awaitStatus(
+                                context,
+                                each.key(),
+                                KeyStatus.Effect.valueOf(each.effect().toUpperCase(Locale.ROOT))));
+            assertThat(Started.awaitStatus(context, "shop.page-sise", KeyStatus.Effect.NOT_READ))
+                    .contains("shop.page-size");
+        }
+    }
+
+    @Test
+    void unsafeKeys_areLeftOut_andTheOthersAreChecked() throws Exception {
+        try (ConfigurableApplicationContext context = run("unsafe", "{old: hi, greeting: '${old}'}")) {
+            String unsafe =
+                    "old: hi\ngreeting: ${old}\nfactor: broken(\ngreting: ${A:b}\n---\nspring.config.activate.on-profile: blue\nworkers: ${java.vendor}\n";
+
+            assertThat(vote("unsafe", "discount: lots\n" + unsafe).summary()).contains("rejected", "lots");
+            assertThat(describe(vote("unsafe", "discount: 5\n" + unsafe)))
+                    .containsExactlyInAnyOrder(
+                            "discount live",
+                            "spring.config.activate.on-profile restart_required",
+                            "factor unchecked! a dry run evaluates no expression",
+                            "workers unchecked! a dry run resolves no new placeholder",
+                            "greting unchecked! a dry run resolves no new placeholder; did you mean greeting?");
+            // The release is valid. Only the part without the new placeholder is not.
+            assertThat(vote("unsafe", "{renamed: hi, greeting: '${renamed}'}").outcome())
+                    .isEqualTo("unchecked");
+            assertThat(context.getBean(Checkout.class).factor).isEqualTo(2);
+        }
+    }
+}

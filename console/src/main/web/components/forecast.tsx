@@ -1,0 +1,43 @@
+import type { VoteResponse } from "../api/generated";
+import type { KeyStatus } from "../api/types";
+import { localize } from "../i18n/server";
+import { t } from "../i18n/words";
+import { Card } from "../ui/card";
+import { Notice, Pill } from "../ui/status";
+import { Table } from "../ui/table";
+import { EFFECT_TONES } from "./instances";
+
+type Row = NonNullable<VoteResponse["forecast"]>[number];
+
+/** The vote of the running instances on unpublished content, and what each changed key would do. */
+export function Forecast({ vote: { outcome, summary, forecast = [], gaps = [] } }: { vote: VoteResponse }) {
+  const warns = gaps.length > 0 || forecast.some((row) => row.warning);
+  const tone = outcome === "rejected" ? "failed" : warns ? "warning" : outcome === "accepted" ? "done" : "idle";
+  return (
+    <>
+      <Notice tone={tone}>
+        <strong>{t.voteOfInstances}</strong> {[summary, ...gaps].map((text) => localize(text)).join("; ")}
+      </Notice>
+      {forecast.length > 0 && (
+        <Card title={t.forecast}>
+          <Table
+            rows={forecast}
+            portion={10}
+            columns={[
+              { title: t.key, kind: "text", cell: (row) => <code>{row.key}</code> },
+              { title: t.status, kind: "narrow", cell: (row) => <ForecastPill row={row} /> },
+              { title: t.details, kind: "text", cell: (row) => localize(row.detail) },
+              { title: t.instances, kind: "narrow soft", cell: (row) => `${row.instances} × ${row.application}` },
+            ]}
+          />
+        </Card>
+      )}
+    </>
+  );
+}
+
+function ForecastPill({ row }: { row: Row }) {
+  if (row.effect === "unchecked") return <Pill tone="warning" label={t.uncheckedKey} />;
+  const effect = row.effect as KeyStatus["effect"];
+  return <Pill tone={row.warning ? "warning" : EFFECT_TONES[effect]} label={t.keyEffect[effect]} />;
+}

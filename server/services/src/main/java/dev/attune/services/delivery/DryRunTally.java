@@ -1,0 +1,98 @@
+package dev.attune.services.delivery;
+
+import dev.attune.api.apply.VoteResponse;
+import dev.attune.model.config.ChangeForecast.Entry;
+import dev.attune.model.config.ChangeForecast.Warning;
+import dev.attune.model.config.KeyStatus;
+import dev.attune.model.config.KeyStatus.Effect;
+import dev.attune.rollout.rules.FleetRules;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.Response;
+import dev.attune.rollout.write.ForecastGroup;
+import dev.attune.services.pipeline.DryRunVote;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Combines the votes and forecasts of all instances in a dry run. */
+record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> uncheckedApplications) {
+    private record Row(String application, Entry entry) {}
+
+    DryRunVote toVote() {
+        Optional<String> objection = votes.findObjection();
+        if (objection.isPresent())
+            return new DryRunVote(DryRunVote.Outcome.REJECTED, objection.get(), List.of(), List.of());
+        List<VoteResponse.Key> keys = listKeys();
+        Optional<String> unvoted =
+                votes.describeSilence(FleetRules.listUnvoted(votes, Response.State::hasNotResponded)::contains);
+        if (unvoted.isPresent() || votes.countAgreed() == 0) {
+            DryRunVote none = unvoted.or(votes::describeAbstentions)
+                    .map(DryRunVote::unchecked)
+                    .orElse(DryRunVote.NO_VOTERS);
+            return new DryRunVote(none.outcome(), none.summary(), keys, List.of());
+        }
+        List<String> parts = new ArrayList<>();
+        parts.add("accepted by " + votes.countAgreed() + " of " + votes.countAll() + " instances");
+        votes.describeAbstentions().ifPresent(parts::add);
+        // Earlier clients show only the summary.
+        if (keys.stream().anyMatch(each -> each.effect().equals(VoteResponse.UNCHECKED)))
+            parts.add("some keys were not checked");
+        return new DryRunVote(DryRunVote.Outcome.ACCEPTED, String.join("; ", parts), keys, listGaps());
+    }
+
+    private List<VoteResponse.Key> listKeys() {
+        Map<Row, Integer> counts = new LinkedHashMap<>();
+        Set<String> read = new HashSet<>();
+        for (ForecastGroup group : forecasts) {
+            for (Entry each : group.forecast().entries()) {
+                counts.merge(new Row(group.application(), each), group.instances(), Integer::sum);
+                Effect effect = each.status().effect();
+                if (effect == Effect.LIVE || effect == Effect.RESTART_REQUIRED)
+                    read.add(each.status().key());
+            }
+        }
+        return counts.entrySet().stream()
+                .map(each -> toKey(each.getKey(), each.getValue(), read))
+                .sorted(Comparator.comparing((VoteResponse.Key each) -> !each.warning())
+                        .thenComparing(VoteResponse.Key::application)
+                        .thenComparing(VoteResponse.Key::key))
+                .toList();
+    }
+
+    private static VoteResponse.Key toKey(Row row, int instances, Set<String> read) {
+        KeyStatus status = row.entry.status();
+        Warning warning = row.entry.warning();
+        // Few of the applications that import a file read all its keys.
+        if (warning == Warning.NOT_READ && status.detail().isEmpty() && read.contains(status.key()))
+            warning = Warning.NONE;
+        String detail = status.detail();
+        if (warning == Warning.REMOVED)
+            detail = "removed, but the application reads it" + (detail.isEmpty() ? "" : "; " + detail);
+        String effect = warning == Warning.UNCHECKED
+                ? VoteResponse.UNCHECKED
+                : status.effect().label();
+        return new VoteResponse.Key(row.application, status.key(), effect, detail, warning != Warning.NONE, instances);
+    }
+
+    private List<String> listGaps() {
+        List<String> gaps = new ArrayList<>();
+        for (String application : uncheckedApplications)
+            gaps.add("no instance of " + application + " has checked the release");
+        Map<String, Integer> omitted = new TreeMap<>();
+        forecasts.forEach(
+                each -> omitted.merge(each.application(), each.forecast().omitted(), Math::max));
+        for (String application : votes.agreed().keySet()) {
+            Integer count = omitted.get(application);
+            if (count == null)
+                gaps.add("no forecast from " + application + ": its client or node has an earlier version");
+            else if (count > 0) gaps.add("the forecast omits " + count + " more keys of " + application);
+        }
+        return gaps;
+    }
+}

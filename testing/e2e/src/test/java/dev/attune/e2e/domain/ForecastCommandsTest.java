@@ -1,0 +1,72 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
+import dev.attune.model.config.InstanceSpec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The forecast of an SDK instance in the output of dry runs. */
+@Tag("full")
+class ForecastCommandsTest extends VotingFixture {
+    record Sizes(int size) {}
+
+    private void connectReader() {
+        AttuneClient client = AttuneClient.builder()
+                .endpoints(node.cli().endpoints())
+                .token(node.cli().token())
+                .snapshotDirectory(null)
+                .build();
+        clients.add(client);
+        Config config = client.config(InstanceSpec.of("i1", environment, "orders"));
+        config.bind("", Sizes.class);
+        config.onChange("timeout", (before, after) -> {});
+    }
+
+    private String plan(String content) throws Exception {
+        write(environment + "/orders/default/app.properties", content);
+        return "apply " + environment + " " + environment + " --dry-run";
+    }
+
+    @Test
+    void warnings_failADryRunOnlyOnRequest() throws Exception {
+        put(file, "size=1\ntimeout=5\n");
+        assertThat(exits(1, plan("size=2\n") + " --fail-on-warning")).contains("not checked");
+        connectReader();
+
+        assertThat(ok(plan("size=2\ntimeout=5\n") + " --fail-on-warning")).contains("size: live");
+        String misspelled = plan("size=1\ntimeuot=5\n");
+        assertThat(ok(misspelled))
+                .contains(
+                        "warning: timeuot: not read (did you mean timeout?)",
+                        "warning: timeout: live (removed, but the application reads it)");
+        assertThat(exits(1, misspelled + " --fail-on-warning")).contains("2 warnings");
+
+        write(environment + "/billing/default/app.properties", "a=1\n");
+        assertThat(exits(1, plan("size=2\ntimeout=5\n") + " --fail-on-warning"))
+                .contains("no instance of billing has checked");
+    }
+
+    @Test
+    void newPlaceholder_leavesOnlyItsKeyUnchecked() throws Exception {
+        connectReader();
+
+        assertThat(exits(1, plan("size=many\ntimeout=${WAIT:5}\n"))).contains("would be refused");
+        assertThat(ok(plan("size=2\ntimeout=${WAIT:5}\n")))
+                .contains("accepted by 1 of 1", "size: live", "timeout: not checked");
+        assertThat(ok(plan("size=${SIZE:many}\n"))).contains("not checked: no vote");
+    }
+
+    @Test
+    void promotion_showsTheForecastOfItsTarget() {
+        connectReader();
+        put("test-" + file, "size=2\nsise=3\n");
+        String promote = "promote test-" + environment + " " + environment + " --fail-on-warning";
+
+        assertThat(exits(1, promote + " --dry-run")).contains("size: live", "did you mean size?");
+        assertThat(exits(2, promote)).contains("needs --dry-run");
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+    }
+}

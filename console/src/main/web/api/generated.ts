@@ -849,6 +849,10 @@ export interface components {
             /** @description The open change requests that have one too. A purge leaves their contents. */
             openChanges: string[];
         };
+        FacadeList: {
+            /** @description Their names, as in --facade. */
+            facades: string[];
+        };
         FileDrift: {
             path: string;
             /** @description SAME, NEW, CHANGED, DELETED, RELEASING or REFUSED. */
@@ -2879,6 +2883,7 @@ export type EnvironmentSettingsResponseFreeze = components['schemas']['Environme
 export type EnvironmentSettingsResponseTuning = components['schemas']['EnvironmentSettingsResponseTuning'];
 export type EnvironmentSummary = components['schemas']['EnvironmentSummary'];
 export type ExposedReleases = components['schemas']['ExposedReleases'];
+export type FacadeList = components['schemas']['FacadeList'];
 export type FileDrift = components['schemas']['FileDrift'];
 export type FileList = components['schemas']['FileList'];
 export type FileListEntry = components['schemas']['FileListEntry'];

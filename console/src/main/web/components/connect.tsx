@@ -13,7 +13,9 @@ const CLIENTS = { spring: "Spring Boot", java: "Java", curl: "curl" };
 export function ConnectGuide({ env, app }: { env: string; app: string }) {
   const [client, setClient] = useState<keyof typeof CLIENTS>("spring");
   const [token, setToken] = useState<string>();
-  const version = useHealth(600).value?.members.find((member) => member.version)?.version ?? "VERSION";
+  const build = useHealth(600).value?.members.find((member) => member.version)?.version;
+  // A node appends its commit, which is not part of the libraries' version.
+  const version = build?.split("+")[0] ?? "VERSION";
   const endpoint = location.origin + BASE;
   const createToken = async () => {
     const grants: Grant[] = [
@@ -24,15 +26,18 @@ export function ConnectGuide({ env, app }: { env: string; app: string }) {
         .token,
     );
   };
-  const dependency = (artifact: string) =>
-    `<dependency>\n  <groupId>dev.attune</groupId>\n  <artifactId>${artifact}</artifactId>\n  <version>${version}</version>\n</dependency>`;
+  const dependencies = (artifact: string) => [
+    `mvn install -DskipTests -Drevision=${version} -pl clients/spring-boot-starter -am`,
+    `<dependency>\n  <groupId>dev.attune</groupId>\n  <artifactId>${artifact}</artifactId>\n  <version>${version}</version>\n</dependency>`,
+    `implementation("dev.attune:${artifact}:${version}") // Gradle, with mavenLocal()`,
+  ];
   const snippets = {
     spring: [
-      dependency("attune-spring-boot-starter"),
+      ...dependencies("attune-spring-boot-starter"),
       `spring.application.name=${app}\nspring.config.import=attune:\nattune.environment=${env}\nattune.endpoints=${endpoint}`,
     ],
     java: [
-      dependency("attune-client"),
+      ...dependencies("attune-client"),
       `AttuneClient client = AttuneClient.builder().endpoints("${endpoint}").token(System.getenv("ATTUNE_TOKEN")).build();\nConfig config = client.config(InstanceSpec.of("${app}-1", "${env}", "${app}"));`,
     ],
     curl: [
@@ -47,6 +52,7 @@ export function ConnectGuide({ env, app }: { env: string; app: string }) {
       </div>
       {token && <Snippet text={`export ATTUNE_TOKEN=${token}`} />}
       <Segments label={t.type} options={CLIENTS} value={client} onChange={setClient} />
+      {client !== "curl" && <p>{t.connectInstall}</p>}
       {snippets[client].map((text) => (
         <Snippet text={text} />
       ))}

@@ -180,6 +180,8 @@ export const en = {
     ABORTED: "Aborted",
     ROLLED_BACK: "Rolled back",
   },
+  connectInstall:
+    "The libraries are not on Maven Central. Unless your Maven repository has them, run this in a checkout of Attune:",
   connectHelp: "The application needs a token in ATTUNE_TOKEN to read its files and secrets, and to report metrics.",
   diffLayouts: { unified: "Unified", split: "Side by side" },
   noChangedLines: "No changed lines",
@@ -726,6 +728,8 @@ export const en = {
   },
   notFlagFile: "flags.json is not in flagd's format. Edit it as text.",
   unknownDefault: "Unknown default variant",
+  noFlagProviders: (env: string) =>
+    `OpenFeature providers cannot read the flags of ${env} from this node. Restart the nodes with this option:`,
   noFlagFile: (env: string, application: string) =>
     `The first release creates ${env}/${application}/flags.json. Clients read the application "flags", unless their selector or the server's option app= names another.`,
   flagNote: (names: string) => `Feature flags: ${names}`,

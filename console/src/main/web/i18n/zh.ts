@@ -178,6 +178,7 @@ export const zh: Words = {
     ABORTED: "已中止",
     ROLLED_BACK: "已回滚",
   },
+  connectInstall: "这些库未发布到 Maven Central。如果你的 Maven 仓库中没有，请在 Attune 源码目录中运行：",
   connectHelp: "应用需要在 ATTUNE_TOKEN 中提供令牌，用于读取配置和密文并上报指标。",
   diffLayouts: { unified: "合并视图", split: "并排对比" },
   noChangedLines: "没有变化的行",
@@ -693,6 +694,7 @@ export const zh: Words = {
   },
   notFlagFile: "flags.json 不是 flagd 格式，请以文本方式编辑。",
   unknownDefault: "默认变体不存在",
+  noFlagProviders: (env: string) => `OpenFeature Provider 无法从此节点读取 ${env} 的开关。请使用以下选项重启节点：`,
   noFlagFile: (env: string, application: string) =>
     `首次发布将创建 ${env}/${application}/flags.json。客户端默认读取应用 flags，除非其选择器或服务端的 app= 选项指定了其他应用。`,
   flagNote: (names: string) => `功能开关：${names}`,

@@ -27,6 +27,7 @@ import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
 import { listChangedFlags } from "../../flags/changes";
 import { changeStatus, changeTitle } from "../changes/changes";
+import { ProviderNotice } from "./provider-notice";
 import { useFlagRequests } from "./requests";
 import { FlagsByEnvironment } from "./environments";
 import { EvaluateDialog } from "./evaluate";
@@ -88,6 +89,7 @@ export function FlagsPage({ env, query }: { env: string; query: URLSearchParams 
         ]}
       />
       {tab === "flags" && <FreezeNotice env={env} />}
+      {tab === "flags" && <ProviderNotice env={env} />}
       <Shown of={owners}>
         {() =>
           tab === "environments" ? (

@@ -189,6 +189,7 @@ public final class AttuneNode implements AutoCloseable {
         startClientGate(streams);
         RouteTable table = new RouteTable();
         Mounted mounted = mount(table, streams, secrets);
+        new FacadeRoutes(wanted).mount(table);
         autopilot = mounted.autopilot();
         facades = new FacadeListeners(mounted.services(), requests, core.threads());
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.harness.junit.Needs;
+import dev.attune.model.AttuneVersion;
 import dev.attune.model.config.InstanceSpec;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +32,9 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.open("");
         browser.click("Create file");
         browser.sees("Waiting for an instance");
+        browser.sees("<version>" + AttuneVersion.TEXT + "</version>");
+        browser.sees("(\"dev.attune:attune-spring-boot-starter:" + AttuneVersion.TEXT + "\")");
+        browser.sees("attune.endpoints=http://" + server.endpoint());
         browser.click("Create token");
         String token =
                 browser.page().getByText("export ATTUNE_TOKEN=").innerText().replace("export ATTUNE_TOKEN=", "");

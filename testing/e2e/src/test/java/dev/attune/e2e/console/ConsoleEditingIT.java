@@ -453,6 +453,7 @@ class ConsoleEditingIT extends ConsoleFixture {
     void flagOfANewApplication_isReleasedFromTheList_whichShowsItsPendingRequest() throws Exception {
         server.put("flagged", "other", "a.properties", "a=1\n");
         browser.open("envs/flagged/flags");
+        browser.sees("--facade openfeature=HOST:PORT,env=flagged");
         browser.sees("The first release creates flagged/flags/flags.json");
         browser.click("New application");
         browser.fill("Name", "shop");

@@ -8,6 +8,7 @@ import dev.attune.e2e.MayBeRerun;
 import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.node.ServerCluster;
+import dev.attune.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,6 +70,7 @@ class ManualPicturesIT {
     void everyPage_isAccessible_andFitsAPhone(@TempDir Path directory) throws Exception {
         try (ServerCluster cluster = ServerCluster.prepare(1, directory)) {
             var node = cluster.servers().get(0);
+            node.add("--facade", "openfeature=127.0.0.1:" + Ports.freeWith(-3, -1));
             node.add("--metric-step-ms", Integer.toString(SampleCompany.METRIC_STEP_MILLIS));
             cluster.start();
             try (SampleCompany company = new SampleCompany(node.endpoint(), cluster.token());

@@ -12,6 +12,10 @@
   <artifactId>attune-spring-boot-starter</artifactId>
   <description>Spring Boot 2.7, 3.x and 4.x: configuration imported from Attune, live values, actuator, metrics.</description>
 
+  <properties>
+    <attune.internal>false</attune.internal>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <!-- Before Spring Boot's BOM, so that the tests use the same Netty and JUnit as the other modules. -->
@@ -48,6 +52,11 @@
     <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>13.6</version><optional>true</optional></dependency>
 
     <dependency><groupId>dev.attune</groupId><artifactId>attune-testkit</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <!-- The testkit contains the server only once it is packaged, which `mvn test` does not do. -->
+      <groupId>dev.attune</groupId><artifactId>attune-server</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-validation</artifactId><scope>test</scope></dependency>

@@ -29,6 +29,11 @@
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-spring-boot-starter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-testkit</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <!-- The testkit contains the server only once it is packaged, which `mvn test` does not do. -->
+      <groupId>dev.attune</groupId><artifactId>attune-server</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-validation</artifactId><scope>test</scope></dependency>

@@ -12,26 +12,45 @@
   <artifactId>attune-testkit</artifactId>
   <description>Test support for applications: an in-process server and a JUnit 5 extension.</description>
 
-  <dependencyManagement>
-    <dependencies>
-      <!-- Ahead of Spring Boot's, which is older than the centre in the tests needs. -->
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${spring-boot.version}</version><type>pom</type><scope>import</scope></dependency>
-    </dependencies>
-  </dependencyManagement>
+  <properties>
+    <attune.internal>false</attune.internal>
+  </properties>
 
+  <!-- Do not import Spring Boot's BOM: it would change the versions of the server's libraries. -->
   <dependencies>
     <dependency>
-      <groupId>dev.attune</groupId><artifactId>attune-server</artifactId>
+      <!-- Packed into this jar with its libraries, for ServerClassLoader. -->
+      <groupId>dev.attune</groupId><artifactId>attune-server</artifactId><scope>provided</scope>
       <!-- Where logs go is the tests' own choice. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>compile</scope></dependency>
     <!-- For tests of Spring applications, which have it. -->
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><version>${spring-boot.version}</version><optional>true</optional></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>embed-server</id>
+            <phase>prepare-package</phase>
+            <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/attune-testkit</outputDirectory>
+              <outputFile>${project.build.outputDirectory}/META-INF/attune-testkit/classpath</outputFile>
+              <prefix>META-INF/attune-testkit</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,6 +1,6 @@
 package dev.attune.testkit;
 
-import dev.attune.server.node.AttuneNode;
+import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -11,8 +11,8 @@ import java.nio.file.Path;
  */
 @Deprecated
 public final class TestCentre extends TestServer {
-    TestCentre(Path directory, AttuneNode node, String token) {
-        super(directory, node, token);
+    TestCentre(Path directory, ServerRuntime.Node node, int level) {
+        super(directory, node, level);
     }
 
     /** Calls {@link TestServer#start}. */

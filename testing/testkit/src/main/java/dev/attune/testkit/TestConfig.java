@@ -2,8 +2,6 @@ package dev.attune.testkit;
 
 import dev.attune.client.config.Config;
 import dev.attune.client.config.InMemoryConfig;
-import dev.attune.config.edit.KeyEdits;
-import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -11,6 +9,7 @@ import dev.attune.model.config.Digests;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.testkit.internal.ServerRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +35,7 @@ public final class TestConfig implements AutoCloseable {
     private static final String VALUES = "application.properties";
     private static final InstanceSpec INSTANCE = InstanceSpec.of("test", "test", "test");
 
+    private final ServerRuntime runtime = ServerClassLoader.loadRuntime();
     private final SortedMap<String, FileContent> files = new TreeMap<>();
     private final InMemoryConfig memory;
     private long revision;
@@ -48,7 +48,7 @@ public final class TestConfig implements AutoCloseable {
     public static TestConfig of(Map<String, String> values) {
         Bytes text = Bytes.EMPTY;
         for (Map.Entry<String, String> each : new TreeMap<>(values).entrySet())
-            text = KeyEdits.set(VALUES, text, each.getKey(), each.getValue());
+            text = ServerClassLoader.loadRuntime().setKey(VALUES, text, each.getKey(), each.getValue());
         return new TestConfig(Map.of(VALUES, text));
     }
 
@@ -76,7 +76,7 @@ public final class TestConfig implements AutoCloseable {
         Map<String, Bytes> texts = new TreeMap<>();
         new TreeMap<>(values).forEach((key, value) -> {
             String file = holder(key);
-            texts.put(file, KeyEdits.set(file, texts.getOrDefault(file, text(file)), key, value));
+            texts.put(file, runtime.setKey(file, texts.getOrDefault(file, text(file)), key, value));
         });
         release(texts);
     }
@@ -85,7 +85,7 @@ public final class TestConfig implements AutoCloseable {
     public synchronized void remove(String key) {
         Map<String, Bytes> texts = new TreeMap<>();
         for (FileContent each : files.values())
-            if (has(each, key)) texts.put(each.file(), KeyEdits.remove(each.file(), each.text(), key));
+            if (has(each, key)) texts.put(each.file(), runtime.removeKey(each.file(), each.text(), key));
         if (!texts.isEmpty()) release(texts);
     }
 
@@ -125,7 +125,7 @@ public final class TestConfig implements AutoCloseable {
     }
 
     private FileContent content(String file, Bytes text) {
-        @Nullable Map<String, String> keys = Document.read(file, text).keys();
+        @Nullable Map<String, String> keys = runtime.readKeys(file, text);
         FileContent former = files.get(file);
         long release = former == null ? 1 : former.release() + 1;
         Coordinate at =

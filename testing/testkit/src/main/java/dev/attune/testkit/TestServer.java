@@ -2,24 +2,21 @@ package dev.attune.testkit;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.consensus.MemberId;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.model.text.TextFile;
-import dev.attune.server.node.AttuneNode;
-import dev.attune.server.options.NodeOptions;
+import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 
 /**
  * A real single-node Attune server in the test's process. The server listens
@@ -31,20 +28,24 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
     private static final String LEVEL_PROPERTY = "attune.testkit.level";
     // A higher default would change what existing tests see.
     private static final String DEFAULT_LEVEL = "1";
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final int FIRST_LEVEL_WITH_VOTES = 2;
+    private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(60);
+    private static final long POLL_MILLIS = 20;
+    // The error code is the same for a freeze or an unresponsive instance, which say nothing about the value.
+    private static final Pattern OBJECTION = Pattern.compile(" (rejected|could not apply) the release");
 
     private final Path directory;
-    private final AttuneNode node;
-    private final String token;
+    private final ServerRuntime.Node node;
+    private final int level;
     private final AttuneClient client;
 
-    TestServer(Path directory, AttuneNode node, String token) {
+    TestServer(Path directory, ServerRuntime.Node node, int level) {
         this.directory = directory;
         this.node = node;
-        this.token = token;
+        this.level = level;
         this.client = AttuneClient.builder()
                 .endpoints(endpoint())
-                .token(token)
+                .token(token())
                 .snapshotDirectory(null)
                 .build();
     }
@@ -55,41 +56,31 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
      */
     public static TestServer start() throws IOException, InterruptedException {
         String level = System.getProperty(LEVEL_PROPERTY, DEFAULT_LEVEL).strip();
-        if (level.equals("newest")) return start(CompatibilityLevel.NEWEST.number());
+        if (level.equals("newest")) return start(AttuneLevel.NEWEST);
         if (!level.matches("[0-9]{1,9}"))
             throw new IllegalArgumentException(LEVEL_PROPERTY + ": " + level + " (expected: a number or newest)");
         return start(Integer.parseInt(level));
     }
 
-    /** Starts a server with a compatibility level, such as the one that {@code attune cluster level} shows in production. */
+    /** Starts a server with a compatibility level: the one that {@code attune cluster level} shows, or {@link AttuneLevel#NEWEST}. */
     public static TestServer start(int level) throws IOException, InterruptedException {
-        int newest = CompatibilityLevel.NEWEST.number();
+        ServerRuntime runtime = ServerClassLoader.loadRuntime();
+        int newest = runtime.newestLevel();
+        if (level == AttuneLevel.NEWEST) return start(newest);
         if (level < 0 || level > newest)
             throw new IllegalArgumentException("level: " + level + " (expected: 0.." + newest + ")");
         Path directory = Files.createTempDirectory("attune-test");
-        // The consensus engine identifies the members in one process by name, so each needs a unique one.
-        String name =
-                "test-" + Long.toUnsignedString(ThreadLocalRandom.current().nextLong(), 36);
-        NodeOptions options = NodeOptions.single(new MemberId(name), directory.resolve("data"), 0, 0)
-                .withFirstLevel(new CompatibilityLevel(level));
-        AttuneNode node = AttuneNode.start(options, cause -> {});
-        try {
-            node.ready().get(READY.toSeconds(), TimeUnit.SECONDS);
-            return new TestCentre(directory, node, TextFile.secret("token", Files.readAllBytes(node.tokenFile())));
-        } catch (ExecutionException | TimeoutException e) {
-            node.close();
-            throw new IOException("the server did not start", e);
-        }
+        return new TestCentre(directory, runtime.start(directory.resolve("data"), level), level);
     }
 
     /** Returns the address for clients, as {@code host:port}. */
     public String endpoint() {
-        return "127.0.0.1:" + node.apiPort();
+        return node.endpoint();
     }
 
     /** Returns an administrator token. */
     public String token() {
-        return token;
+        return node.token();
     }
 
     /** Returns a client with the administrator token. It is closed with the server. */
@@ -105,6 +96,72 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
                 .join()
                 .release()
                 .number();
+    }
+
+    /**
+     * Publishes a file, waits until every connected instance of its application has applied it, and returns the release
+     * number. A key that needs a restart keeps its old effect.
+     *
+     * @throws AssertionError if an instance rejects the file, none reads it, or one has not applied it after a minute
+     */
+    public long putAndAwait(String environment, String application, String file, String text) {
+        Coordinate at = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file);
+        try {
+            long release = put(environment, application, file, text);
+            awaitApplied(at, release);
+            return release;
+        } catch (CompletionException e) {
+            throw new AssertionError(at + " was not applied: " + requireObjection(e), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted while waiting for " + at, e);
+        }
+    }
+
+    private void awaitApplied(Coordinate file, long release) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        while (true) {
+            ServerRuntime.Progress progress = node.readProgress(file, release);
+            if (progress.instances() == 0)
+                throw new AssertionError(
+                        "No connected instance of " + file.application() + " reads " + file
+                                + ". Check these names. A Spring test also needs spring.config.import=attune: in its properties.");
+            if (!progress.failures().isEmpty())
+                throw new AssertionError(file + " was not applied: " + String.join("; ", progress.failures()));
+            if (progress.applied() == progress.instances()) return;
+            if (System.nanoTime() - startNanos > APPLY_TIMEOUT.toNanos())
+                throw new AssertionError(file + " was applied by only " + progress.applied() + " of "
+                        + progress.instances() + " instances within " + APPLY_TIMEOUT.toSeconds() + " s");
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    /**
+     * Asserts that an instance rejects this content or fails to apply it, and returns the reason. Other failures, such as
+     * a syntax error, are thrown as by {@link #put}. Needs {@linkplain AttuneLevel level} 2 or higher.
+     */
+    public String assertRefused(String environment, String application, String file, String text) {
+        if (level < FIRST_LEVEL_WITH_VOTES)
+            throw new IllegalStateException("Instances do not vote at compatibility level " + level
+                    + ". Add @AttuneLevel(AttuneLevel.NEWEST) to the test class, or pass a level to TestServer.start.");
+        try {
+            put(environment, application, file, text);
+        } catch (CompletionException e) {
+            return requireObjection(e);
+        }
+        throw new AssertionError("Expected a refusal, but " + environment + "/" + application + "/" + file
+                + " was published: no instance rejected it, or none reads it.");
+    }
+
+    /** Returns the message of a write that an instance objected to, and rethrows any other failure. */
+    private static String requireObjection(CompletionException failure) {
+        if (failure.getCause() instanceof AttuneException cause && cause.code() == ErrorCode.FAILED_PRECONDITION) {
+            String message = String.valueOf(cause.getMessage());
+            if (OBJECTION.matcher(message).find()) return message;
+        }
+        throw failure;
     }
 
     /** Subscribes to the configuration of an application as instance {@code id}. */

@@ -1,0 +1,93 @@
+package dev.attune.testkit;
+
+import dev.attune.testkit.internal.ServerRuntime;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the server from the jars inside the testkit's jar. The server and the application do not see each other's
+ * libraries, so the versions that Spring Boot manages cannot break it.
+ */
+final class ServerClassLoader extends URLClassLoader {
+    private static final ClassLoader APPLICATION = ServerClassLoader.class.getClassLoader();
+    // Written by this module's pom.xml.
+    private static final String INDEX = "META-INF/attune-testkit/classpath";
+    private static final String BRIDGE = "dev.attune.testkit.bridge.";
+    // Taken from the application if it has them. With its SLF4J, its logging configuration applies to the server.
+    private static final List<String> SHARED =
+            List.of("dev.attune.testkit.internal.", "dev.attune.model.", "org.jspecify.", "org.slf4j.");
+
+    private static @Nullable ServerRuntime runtime;
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    private ServerClassLoader(URL[] jars) {
+        super("attune-server", jars, getPlatformClassLoader());
+    }
+
+    /** Loads the server once for all tests. A project that depends on the server itself gets that one. */
+    static synchronized ServerRuntime loadRuntime() {
+        if (runtime != null) return runtime;
+        try {
+            boolean hasServer = APPLICATION.getResource("dev/attune/server/node/AttuneNode.class") != null;
+            ClassLoader loader = hasServer ? APPLICATION : new ServerClassLoader(extractJars());
+            runtime = loader.loadClass(BRIDGE + "EmbeddedRuntime")
+                    .asSubclass(ServerRuntime.class)
+                    .getConstructor()
+                    .newInstance();
+            return runtime;
+        } catch (IOException | ReflectiveOperationException e) {
+            throw new IllegalStateException("the testkit could not load its server", e);
+        }
+    }
+
+    private static URL[] extractJars() throws IOException {
+        Path directory = Files.createTempDirectory("attune-testkit");
+        directory.toFile().deleteOnExit();
+        List<URL> jars = new ArrayList<>();
+        for (String resource :
+                new String(readResource(INDEX), StandardCharsets.UTF_8).strip().split(":")) {
+            Path jar = directory.resolve(Path.of(resource).getFileName());
+            jar.toFile().deleteOnExit();
+            jars.add(Files.write(jar, readResource(resource)).toUri().toURL());
+        }
+        return jars.toArray(new URL[0]);
+    }
+
+    private static byte[] readResource(String name) throws IOException {
+        try (InputStream in = APPLICATION.getResourceAsStream(name)) {
+            if (in == null) throw new IOException(name + " is missing from attune-testkit");
+            return in.readAllBytes();
+        }
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        if (name.startsWith(BRIDGE)) return defineBridgeClass(name);
+        if (SHARED.stream().noneMatch(name::startsWith)) return super.findClass(name);
+        try {
+            return APPLICATION.loadClass(name);
+        } catch (ClassNotFoundException e) {
+            return super.findClass(name);
+        }
+    }
+
+    private Class<?> defineBridgeClass(String name) throws ClassNotFoundException {
+        try {
+            byte[] code = readResource(name.replace('.', '/') + ".class");
+            return defineClass(name, code, 0, code.length);
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
+        }
+    }
+}

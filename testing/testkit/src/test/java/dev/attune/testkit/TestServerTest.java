@@ -1,0 +1,73 @@
+package dev.attune.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.attune.client.config.Config;
+import dev.attune.model.AttuneException;
+import java.util.Optional;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@Timeout(120)
+@ExtendWith(AttuneExtension.class)
+@AttuneLevel(AttuneLevel.NEWEST)
+final class TestServerTest {
+    private static final String FILE = "app.yaml";
+
+    @Test
+    void putAndAwait_returnsOnlyForAnAppliedValue(TestServer server) {
+        checkPutAndAwait(server);
+    }
+
+    @Test
+    void assertRefused_passesOnlyIfAnInstanceObjects(TestServer server) {
+        server.put("test", "cart", FILE, "size: 1");
+        try (Config config = server.config("cart-1", "test", "cart")) {
+            assertThatThrownBy(() -> server.assertRefused("test", "cart", FILE, "size: 2"))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContaining("was published");
+            assertThatThrownBy(() -> server.assertRefused("test", "cart", FILE, "size: ["))
+                    .hasCauseInstanceOf(AttuneException.class);
+
+            server.putAndAwait("test", "cart", FILE, "size: 2");
+            config.guard(change -> Optional.of("too large"));
+
+            assertThat(server.assertRefused("test", "cart", FILE, "size: 3")).contains("too large");
+            assertThat(config.get("size")).contains("2");
+        }
+    }
+
+    private static void checkPutAndAwait(TestServer server) {
+        assertThatThrownBy(() -> server.putAndAwait("test", "orders", FILE, "size: 1"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("No connected instance");
+        try (Config config = server.config("orders-1", "test", "orders")) {
+            assertThat(server.putAndAwait("test", "orders", FILE, "size: 2")).isEqualTo(2);
+            assertThat(config.get("size")).contains("2");
+
+            config.guard(change -> Optional.of("too large"));
+
+            assertThatThrownBy(() -> server.putAndAwait("test", "orders", FILE, "size: 3"))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContaining("too large");
+        }
+    }
+
+    @Nested
+    @AttuneLevel(1)
+    final class WithoutVotes {
+        @Test
+        void putAndAwait_returnsOnlyForAnAppliedValue(TestServer server) {
+            checkPutAndAwait(server);
+        }
+
+        @Test
+        void assertRefused_asksForALevel(TestServer server) {
+            assertThatThrownBy(() -> server.assertRefused("test", "cart", FILE, "size: 2"))
+                    .hasMessageContaining("@AttuneLevel");
+        }
+    }
+}

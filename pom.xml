@@ -105,8 +105,8 @@
     <grpc.version>1.82.0</grpc.version>
     <jetcd.version>0.8.7</jetcd.version>
     <zookeeper.version>3.9.4</zookeeper.version>
-    <!-- The versions that ZooKeeper names. -->
-    <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
+    <!-- The version that ZooKeeper names. -->
     <snappy.version>1.1.10.5</snappy.version>
 
     <!-- Extra JVM flags for forked tests; modules append what their dependencies need. Test JVMs are short-lived, so the
@@ -190,6 +190,9 @@
       <!-- Newer than the libraries that bring them ask for. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version></dependency>
+      <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>4.0.7</version></dependency>
+      <!-- The last version of the major line that SOFAJRaft is built against. -->
+      <dependency><groupId>com.lmax</groupId><artifactId>disruptor</artifactId><version>3.4.4</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

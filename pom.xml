@@ -119,6 +119,8 @@
     <attune.full>false</attune.full>
     <!-- The Javadoc checks of the profile `repository`. The SDK and the model turn them on. -->
     <attune.doclint>none</attune.doclint>
+    <!-- False in the modules that applications depend on. The profile `repository` leaves out the others. -->
+    <attune.internal>true</attune.internal>
     <attune.quick>true</attune.quick>
     <attune.test.groups/>
     <attune.test.excludedGroups>full</attune.test.excludedGroups>
@@ -447,9 +449,18 @@
       <id>repository</id>
       <properties>
         <altDeploymentRepository>folder::file://${maven.multiModuleProjectDirectory}/target/repository</altDeploymentRepository>
+        <maven.deploy.skip>${attune.internal}</maven.deploy.skip>
+        <maven.source.skip>${attune.internal}</maven.source.skip>
+        <maven.javadoc.skip>${attune.internal}</maven.javadoc.skip>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <!-- The libraries need this POM as their parent. -->
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration><skip>false</skip></configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>

@@ -13,6 +13,7 @@
   <description>Values shared by client and server, and their wire form. JDK only.</description>
 
   <properties>
+    <attune.internal>false</attune.internal>
     <attune.doclint>all,-missing</attune.doclint>
   </properties>
 

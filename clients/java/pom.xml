@@ -13,6 +13,7 @@
   <description>The Java SDK. No third-party dependencies.</description>
 
   <properties>
+    <attune.internal>false</attune.internal>
     <attune.doclint>all,-missing</attune.doclint>
   </properties>
 

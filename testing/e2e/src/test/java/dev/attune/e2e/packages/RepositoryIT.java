@@ -8,7 +8,6 @@ import dev.attune.testkit.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class RepositoryIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String VERSION = "0.0.1";
-    private static final Path USERS_REPOSITORY = Path.of(System.getProperty("attune.maven.repository"));
+
     private static final String POM =
             """
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>
-              <repositories><repository><id>company</id><url>%s</url></repository></repositories>
+              %s
               <dependencies>
                 <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId><version>%s</version></dependency>
               </dependencies>
@@ -52,13 +51,16 @@ final class RepositoryIT {
     void sdk_isInstalled_resolvesFromADeployedFolder_andIsReproducible() throws Exception {
         try (TestServer server = TestServer.start()) {
             server.put("prod", "shop", "application.properties", "size=7");
-            Path repository = createLocalRepository();
+            Path repository = MavenProjects.createLocalRepository(directory);
             Path installed = build(repository, "install");
             use(server, repository, installed.resolve("none"));
 
             Path folder = build(repository, "deploy", "-Prepository").resolve("target/repository");
-            use(server, createLocalRepository(), folder);
+            use(server, MavenProjects.createLocalRepository(directory), folder);
 
+            assertThat(folder.resolve("dev/attune").toFile().list())
+                    .as("no module of the server")
+                    .containsExactlyInAnyOrder("attune", "attune-model", "attune-client");
             String name = "attune-client-" + VERSION;
             Path sdk = folder.resolve("dev/attune/attune-client/" + VERSION);
             assertThat(sdk.resolve(name + "-sources.jar")).isNotEmptyFile();
@@ -68,22 +70,12 @@ final class RepositoryIT {
         }
     }
 
-    /** Creates a local repository without Attune. Other groups link to the user's cache, to spare their download. */
-    private Path createLocalRepository() throws IOException {
-        Path repository = Files.createTempDirectory(directory, "repository");
-        try (Stream<Path> groups = Files.list(USERS_REPOSITORY)) {
-            for (Path group : groups.toList())
-                if (!group.endsWith("dev")) Files.createSymbolicLink(repository.resolve(group.getFileName()), group);
-        }
-        return repository;
-    }
-
     private Path build(Path repository, String... goals) throws Exception {
         Path copy = Files.createTempDirectory(directory, "sources");
         copySources(ROOT, copy);
-        maven(copy, repository)
+        MavenProjects.maven(copy, repository)
                 .arguments(goals)
-                .arguments("-pl", "clients/java", "-am", "-Drevision=" + VERSION, "-Dmaven.test.skip")
+                .arguments("-pl", "clients/java,domain/access", "-am", "-Drevision=" + VERSION, "-Dmaven.test.skip")
                 .runOrFail();
         return copy;
     }
@@ -101,20 +93,14 @@ final class RepositoryIT {
 
     private void use(TestServer server, Path localRepository, Path remoteRepository) throws Exception {
         Path shop = Files.createTempDirectory(directory, "shop");
-        Files.writeString(shop.resolve("pom.xml"), POM.formatted(remoteRepository.toUri(), VERSION));
-        maven(shop, localRepository)
+        Files.writeString(
+                shop.resolve("pom.xml"), POM.formatted(MavenProjects.declareRepository(remoteRepository), VERSION));
+        MavenProjects.maven(shop, localRepository)
                 .arguments("org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies")
                 .runOrFail();
         Path program = Files.writeString(shop.resolve("Shop.java"), PROGRAM);
         ProcessLauncher.java(ProcessLauncher.FAST_START, shop + "/target/dependency/*", program.toString())
                 .arguments(server.endpoint(), server.token(), VERSION)
                 .runOrFail();
-    }
-
-    private static ProcessLauncher maven(Path project, Path localRepository) {
-        return ProcessLauncher.of("mvn", "-q", "-B", "-Dmaven.repo.local=" + localRepository)
-                .in(project)
-                .environment("MAVEN_OPTS", "-XX:TieredStopAtLevel=1")
-                .timeout(Duration.ofMinutes(5));
     }
 }

@@ -35,14 +35,14 @@ final class TestkitIT {
     @TempDir
     private Path directory;
 
-    /** This application has an older Netty than the server needs. */
+    /** This application has the oldest Netty, Jackson, SLF4J and JUnit. */
     @Test
-    void guidesTest_passesWithWebFlux() throws Exception {
-        guidesTest_passes("3.5.16", "webflux");
+    void guidesTest_passesOnTheOldestSpringBoot() throws Exception {
+        guidesTest_passes("2.7.18", "webflux");
     }
 
     @ParameterizedTest
-    @CsvSource({"2.7.18, webflux", "4.1.2, web"})
+    @CsvSource({"3.5.16, web", "4.1.2, webflux"})
     @OnlyInLongRun
     void guidesTest_passes(String boot, String webStarter) throws Exception {
         Path shop = createProject(boot, webStarter);
@@ -51,7 +51,7 @@ final class TestkitIT {
                 .arguments("test", "-DargLine=-XX:TieredStopAtLevel=1")
                 .runOrFail();
 
-        for (String test : List.of("ShopTest", "WithoutServerTest"))
+        for (String test : List.of("ShopTest", "SliceTest", "WithoutServerTest"))
             assertThat(shop.resolve("target/surefire-reports/shop." + test + ".txt"))
                     .content()
                     .containsPattern("Tests run: [1-9], Failures: 0, Errors: 0, Skipped: 0");
@@ -61,9 +61,8 @@ final class TestkitIT {
         Map<String, String> files =
                 new HashMap<>(Page.named("docs/start/getting-started.md").files());
         files.putAll(Page.named(GUIDE).files());
-        files.put(
-                "shop/src/test/java/shop/WithoutServerTest.java",
-                Files.readString(Path.of("src/test/testkit/WithoutServerTest.java")));
+        for (String test : List.of("SliceTest.java", "WithoutServerTest.java"))
+            files.put("shop/src/test/java/shop/" + test, Files.readString(Path.of("src/test/testkit", test)));
         for (Map.Entry<String, String> each : files.entrySet()) {
             Path file = directory.resolve(each.getKey());
             Files.createDirectories(file.getParent());

@@ -7,6 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.AliasFor;
 
 /**
@@ -22,6 +23,7 @@ import org.springframework.core.annotation.AliasFor;
 @Inherited
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE)
 @ImportAutoConfiguration
+@Import(ValidationSelector.class)
 @AttuneTest
 public @interface AttuneConfigTest {
     /** The environment that the files are published to and that the application reads. */

@@ -114,7 +114,13 @@ final class PipelinesIT {
         assertThat(service.comments)
                 .singleElement()
                 .asString()
-                .contains("`prod`: accepted", " ````diff\n", " +size=2\n", "(new secret)")
+                .contains(
+                        "`prod`: accepted, with warnings",
+                        "* `size`: **live** on 1 instance of `shop`",
+                        "* **Warning:** `sizee`: **not read** on 1 instance of `shop` (`did you mean size?`)",
+                        " ````diff\n",
+                        " +size=2\n",
+                        "(new secret)")
                 .doesNotContain("hunter");
         assertThat(new InProcessCli(directory, node.cli().endpoints(), service.sign("attune"))
                         .run("", "set", "prod/shop/a.properties", "size", "3")

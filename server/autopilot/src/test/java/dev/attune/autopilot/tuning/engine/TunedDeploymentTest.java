@@ -8,6 +8,7 @@ import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.audit.Audit;
@@ -109,6 +110,22 @@ class TunedDeploymentTest {
         fixture.put(TuningFixture.POLICIES, POLICY.replace("150", value));
         fixture.steps(host, 12);
         assertThat(fixture.value()).isEqualTo(value);
+    }
+
+    @Test
+    void importCheck_returnsTheContentWithTheTunedValue() {
+        var entry = new ImportCheckRequest.Entry(
+                "orders", null, "application.yaml", desire(REPOSITORY).get(0).base64(), null, null);
+
+        var checked = createApplyService()
+                .checkImport(TuningFixture.ANA, "prod", new ImportCheckRequest(null, List.of(entry)))
+                .files()
+                .get(0);
+
+        assertThat(checked.state()).isEqualTo("same");
+        assertThat(checked.tuned()).hasSize(1);
+        assertThat(checked.base64())
+                .isEqualTo(desire(REPOSITORY.replace("256", "150")).get(0).base64());
     }
 
     @Test

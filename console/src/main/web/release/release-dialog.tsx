@@ -188,7 +188,7 @@ function DraftForecast({ env, drafts }: { env: string; drafts: Draft[] }) {
   );
   return (
     <Forecast
-      vote={value ?? { outcome: "unchecked", summary: problem ? `not checked: ${problem.detail}` : t.loading }}
+      vote={value ?? { outcome: "unchecked", summary: problem ? `not checked: ${problem.message}` : t.loading }}
     />
   );
 }

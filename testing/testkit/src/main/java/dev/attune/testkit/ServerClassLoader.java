@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the server from the jars inside the testkit's jar. The server and the application do not see each other's
@@ -25,27 +24,27 @@ final class ServerClassLoader extends URLClassLoader {
     private static final List<String> SHARED =
             List.of("dev.attune.testkit.internal.", "dev.attune.model.", "org.jspecify.", "org.slf4j.");
 
-    private static @Nullable ServerRuntime runtime;
+    /** Loaded once for all tests. A project that depends on the server itself gets that one. */
+    static final ServerRuntime RUNTIME;
 
     static {
         registerAsParallelCapable();
+        RUNTIME = loadRuntime();
     }
 
     private ServerClassLoader(URL[] jars) {
         super("attune-server", jars, getPlatformClassLoader());
     }
 
-    /** Loads the server once for all tests. A project that depends on the server itself gets that one. */
-    static synchronized ServerRuntime loadRuntime() {
-        if (runtime != null) return runtime;
+    private static ServerRuntime loadRuntime() {
         try {
             boolean hasServer = APPLICATION.getResource("dev/attune/server/node/AttuneNode.class") != null;
             ClassLoader loader = hasServer ? APPLICATION : new ServerClassLoader(extractJars());
-            runtime = loader.loadClass(BRIDGE + "EmbeddedRuntime")
+            return loader.loadClass(BRIDGE + "EmbeddedRuntime")
                     .asSubclass(ServerRuntime.class)
                     .getConstructor()
                     .newInstance();
-            return runtime;
+
         } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException("the testkit could not load its server", e);
         }

@@ -35,7 +35,7 @@ public final class TestConfig implements AutoCloseable {
     private static final String VALUES = "application.properties";
     private static final InstanceSpec INSTANCE = InstanceSpec.of("test", "test", "test");
 
-    private final ServerRuntime runtime = ServerClassLoader.loadRuntime();
+    private final ServerRuntime runtime = ServerClassLoader.RUNTIME;
     private final SortedMap<String, FileContent> files = new TreeMap<>();
     private final InMemoryConfig memory;
     private long revision;
@@ -48,7 +48,7 @@ public final class TestConfig implements AutoCloseable {
     public static TestConfig of(Map<String, String> values) {
         Bytes text = Bytes.EMPTY;
         for (Map.Entry<String, String> each : new TreeMap<>(values).entrySet())
-            text = ServerClassLoader.loadRuntime().setKey(VALUES, text, each.getKey(), each.getValue());
+            text = ServerClassLoader.RUNTIME.setKey(VALUES, text, each.getKey(), each.getValue());
         return new TestConfig(Map.of(VALUES, text));
     }
 

@@ -64,7 +64,7 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
 
     /** Starts a server with a compatibility level: the one that {@code attune cluster level} shows, or {@link AttuneLevel#NEWEST}. */
     public static TestServer start(int level) throws IOException, InterruptedException {
-        ServerRuntime runtime = ServerClassLoader.loadRuntime();
+        ServerRuntime runtime = ServerClassLoader.RUNTIME;
         int newest = runtime.newestLevel();
         if (level == AttuneLevel.NEWEST) return start(newest);
         if (level < 0 || level > newest)

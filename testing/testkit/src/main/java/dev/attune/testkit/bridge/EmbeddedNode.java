@@ -2,6 +2,7 @@ package dev.attune.testkit.bridge;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.api.instances.OutcomeResponse;
+import dev.attune.config.record.JsonFactories;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.config.Coordinate;
@@ -29,7 +30,8 @@ import java.util.concurrent.TimeoutException;
 /** A single node on free loopback ports. */
 final class EmbeddedNode implements ServerRuntime.Node {
     private static final int TIMEOUT_MILLIS = 60_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            new ObjectMapper(JsonFactories.builder().build());
 
     private final AttuneNode node;
     private final String token;
@@ -73,7 +75,8 @@ final class EmbeddedNode implements ServerRuntime.Node {
         connection.setRequestProperty("Authorization", "Bearer " + token);
         connection.setReadTimeout(TIMEOUT_MILLIS);
         try (InputStream body = connection.getInputStream()) {
-            OutcomeResponse outcome = JSON.readValue(body, OutcomeResponse.class);
+            OutcomeResponse outcome =
+                    JSON.readValue(new String(body.readAllBytes(), StandardCharsets.UTF_8), OutcomeResponse.class);
             List<String> failures = new ArrayList<>(outcome.reasons());
             for (OutcomeResponse.Key each : outcome.keys())
                 if (each.effect().equals(KeyStatus.Effect.FAILED.label()))

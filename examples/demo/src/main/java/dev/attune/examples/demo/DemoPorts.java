@@ -56,7 +56,7 @@ record DemoPorts(int first) {
                 .map(name -> "--facade=" + name + "=" + address(name) + ",anonymous=" + tokenFile
                         + switch (name) {
                             case "consul", "etcd" -> "";
-                            case "openfeature" -> ",env=demo,app=orders";
+
                             default -> ",env=demo";
                         })
                 .toList();

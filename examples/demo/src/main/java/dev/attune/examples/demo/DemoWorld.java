@@ -1,6 +1,7 @@
 package dev.attune.examples.demo;
 
 import dev.attune.harness.process.FileTrees;
+import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /** What the demonstration starts, and everything it leaves to clean up: processes and one folder. */
@@ -21,13 +23,17 @@ final class DemoWorld implements AutoCloseable {
     /** What the service reads, of application {@code demo/orders}. */
     static final String FILE = "application.yaml";
 
+    static final String ADDRESS = "demo/orders/" + FILE;
+    /** The key for the size of the service's thread pool. */
+    static final String WORKERS_KEY = "spring.task.execution.pool.core-size";
+
     private final Path folder;
     private final Path tokenFile;
     private final String token;
     // What all nodes are started with.
     private final List<String> common;
     private final DemoPorts ports;
-    private final List<RunningProcess> commands = new ArrayList<>();
+    private final List<RunningProcess> commands = new CopyOnWriteArrayList<>();
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<ServiceInstance> instances = new ArrayList<>();
 
@@ -91,12 +97,16 @@ final class DemoWorld implements AutoCloseable {
         return ports;
     }
 
-    /** Starts an {@code attune} command that runs until the end. */
-    void startCommand(String... arguments) throws IOException {
-        commands.add(Jvm.launcher("ATTUNE_DEMO_CLIENT_FLAGS", "lib", "dev.attune.cli.AttuneCli", arguments)
-                .environment(Map.of("ATTUNE_ENDPOINTS", endpointList(), "ATTUNE_TOKEN", token))
-                .output(folder.resolve("command.log"))
-                .start());
+    /** Starts an {@code attune} command in the demo's folder. */
+    RunningProcess startCommand(String... arguments) throws IOException {
+        RunningProcess command = ProcessLauncher.of(System.getProperty("attune.home") + "/bin/attune")
+                .arguments(arguments)
+                .environment(Map.of("ATTUNE_ENDPOINTS", endpointList(), "ATTUNE_TOKEN", token, "ATTUNE_CONTEXT", ""))
+                .in(folder)
+                .output(folder.resolve("command-" + commands.size() + ".log"))
+                .start();
+        commands.add(command);
+        return command;
     }
 
     List<NodeProcess> nodes() {
@@ -117,10 +127,6 @@ final class DemoWorld implements AutoCloseable {
 
     Path folder() {
         return folder;
-    }
-
-    List<String> endpoints() {
-        return nodes.stream().map(NodeProcess::endpoint).toList();
     }
 
     String endpointList() {

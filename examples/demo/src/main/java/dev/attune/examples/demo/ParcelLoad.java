@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Brings parcels to every instance at a given rate, whether the earlier ones are packed or not. */
 final class ParcelLoad implements AutoCloseable {
@@ -25,15 +24,11 @@ final class ParcelLoad implements AutoCloseable {
         return thread;
     });
     private final List<HttpRequest> requests;
-    private final AtomicLong packed = new AtomicLong();
-    private final AtomicLong refused = new AtomicLong();
+
     private volatile double perSecond;
     // Beat's thread only.
     private double owed;
     private long lastNanos = System.nanoTime();
-
-    /** What became of the parcels so far. */
-    record Progress(long packed, long refused) {}
 
     private ParcelLoad(List<Integer> ports) {
         requests = ports.stream()
@@ -56,26 +51,12 @@ final class ParcelLoad implements AutoCloseable {
         perSecond = now;
     }
 
-    double rate() {
-        return perSecond;
-    }
-
     private void bring() {
         long now = System.nanoTime();
         owed += (now - lastNanos) / 1e9 * perSecond;
         lastNanos = now;
-        for (; owed >= 1; owed--) for (HttpRequest each : requests) one(each);
-    }
-
-    private void one(HttpRequest request) {
-        http.sendAsync(request, HttpResponse.BodyHandlers.discarding()).whenComplete((answer, failure) -> {
-            if (failure == null && answer.statusCode() == 200) packed.incrementAndGet();
-            else refused.incrementAndGet();
-        });
-    }
-
-    Progress progress() {
-        return new Progress(packed.get(), refused.get());
+        for (; owed >= 1; owed--)
+            for (HttpRequest each : requests) http.sendAsync(each, HttpResponse.BodyHandlers.discarding());
     }
 
     @Override

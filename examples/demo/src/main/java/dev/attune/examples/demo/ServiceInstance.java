@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An instance of the service as the demonstration sees it: a process and what it said. Safe for all threads. */
@@ -15,14 +13,11 @@ final class ServiceInstance implements AutoCloseable {
     private final String id;
     private final ProcessLauncher launcher;
     private volatile RunningProcess process;
-    private final List<Applied> applied = new ArrayList<>();
+    private final List<Long> applied = new ArrayList<>();
     private final Path output;
     private int restarts;
     private int port;
     private @Nullable OrderLoad load;
-
-    /** A release came into force. */
-    record Applied(long release, long epochMicros, String discount) {}
 
     private ServiceInstance(String id, ProcessLauncher launcher, Path output) throws IOException {
         this.id = id;
@@ -79,16 +74,19 @@ final class ServiceInstance implements AutoCloseable {
         String[] words = line.split(" ", -1);
         switch (words[0]) {
             case "ready" -> port = Integer.parseInt(words[1]);
-            case "applied" -> applied.add(new Applied(Long.parseLong(words[1]), Long.parseLong(words[2]), words[3]));
+            case "applied" -> applied.add(Long.parseLong(words[1]));
             default -> {}
         }
         notifyAll();
     }
 
     /** Waits until the instance serves, and begins to order. */
-    void awaitReady(long deadlineNanos) throws InterruptedException {
-        int served = await(() -> port == 0 ? null : port, deadlineNanos, id + " did not start");
-        load = OrderLoad.start(id, served);
+    synchronized void awaitReady(long deadlineNanos) throws InterruptedException {
+        while (port == 0) {
+            if (System.nanoTime() > deadlineNanos || !process.isAlive()) throw new DemoFailure(id + " did not start");
+            wait(100);
+        }
+        load = OrderLoad.start(id, port);
     }
 
     /** Where it serves; 0 before it does. */
@@ -101,35 +99,9 @@ final class ServiceInstance implements AutoCloseable {
         return load == null ? new OrderLoad.Progress(0, 0) : load.progress();
     }
 
-    /** Waits until a release came into force and tells when. */
-    Applied await(long release, long deadlineNanos) throws InterruptedException {
-        return await(
-                () -> applied.stream()
-                        .filter(each -> each.release() == release)
-                        .findFirst()
-                        .orElse(null),
-                deadlineNanos,
-                id + " did not see release " + release);
-    }
-
-    private synchronized <T> T await(Supplier<@Nullable T> found, long deadlineNanos, String otherwise)
-            throws InterruptedException {
-        for (T value = found.get(); ; value = found.get()) {
-            if (value != null) return value;
-            long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
-            if (left <= 0 || !process.isAlive()) throw new DemoFailure(otherwise);
-            wait(Math.min(left, 100));
-        }
-    }
-
-    /** The release it came to last; 0 before the first. */
-    synchronized long release() {
-        return applied.isEmpty() ? 0 : applied.get(applied.size() - 1).release();
-    }
-
     /** Every release it saw, in the order it did. */
     synchronized List<Long> releases() {
-        return applied.stream().map(Applied::release).toList();
+        return List.copyOf(applied);
     }
 
     @Override

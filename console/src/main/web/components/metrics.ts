@@ -1,6 +1,6 @@
 import { api } from "../api/http";
 import { ONCE, useLive, useRetained, type Live } from "../api/live";
-import type { Point } from "../ui/chart";
+import type { Point } from "../ui/chart-props";
 import { t } from "../i18n/words";
 
 /** How long the server keeps metrics. */

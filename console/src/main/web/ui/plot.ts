@@ -1,7 +1,7 @@
 import uPlot from "uplot";
 import { preferences } from "../state/preferences";
 import { t } from "../i18n/words";
-import type { ChartProps } from "./chart";
+import type { ChartProps } from "./chart-props";
 import { resolveColor } from "./colors";
 import { clock, fully } from "./time";
 

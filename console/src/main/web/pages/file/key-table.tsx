@@ -17,6 +17,7 @@ import { Table, type Column } from "../../ui/table";
 import { t } from "../../i18n/words";
 import { KeyEffects, LastChange, useKeyFacts } from "./key-facts";
 import type { KeyRow } from "./key-row";
+import { undoRow } from "./undo";
 import { ValueCell } from "./value-cell";
 import { ExposedNotice } from "./exposed-notice";
 
@@ -48,12 +49,15 @@ export function KeyTable({ editing, released, changes, switcher, chosen, onTypin
   const outdated = editing.changed && !parsing.value;
   const edit = (change: KeyEdit) => editing.apply((latest) => editKeys(file, latest, [change]));
   // Removing a list element renumbers the others, so no row is edited until the table shows the new numbers.
-  const [removing, setRemoving] = useState(false);
-  const remove = ({ key, profile }: KeyRow) => {
-    setRemoving(true);
-    return edit({ key, profile, remove: true }).finally(() => setRemoving(false));
+  const [renumbering, setRenumbering] = useState(false);
+  const lockDuring = (work: Promise<void>) => {
+    setRenumbering(true);
+    return work.finally(() => setRenumbering(false));
   };
-  const locked = removing || outdated;
+  const remove = ({ key, profile }: KeyRow) => lockDuring(edit({ key, profile, remove: true }));
+  const undo = (row: KeyRow) =>
+    lockDuring(editing.apply((latest) => undoRow({ ...editing.draft, content: latest }, released, row)));
+  const locked = renumbering || outdated;
 
   const columns: Column<KeyRow>[] = [
     {
@@ -87,7 +91,23 @@ export function KeyTable({ editing, released, changes, switcher, chosen, onTypin
       title: t.lastChange,
       kind: "narrow soft",
       cell: (row) =>
-        row.change ? t.yourEdit : !row.profile && <LastChange file={file} name={row.key} facts={facts} />,
+        row.change ? (
+          <>
+            {t.yourEdit}{" "}
+            {!row.shadowed && (
+              <Button
+                iconOnly
+                icon="reverted"
+                label={t.undoNamed(row.key)}
+                blocked={forbidden}
+                disabled={locked}
+                onClick={() => undo(row)}
+              />
+            )}
+          </>
+        ) : (
+          !row.profile && <LastChange file={file} name={row.key} facts={facts} />
+        ),
     },
     {
       kind: "actions",

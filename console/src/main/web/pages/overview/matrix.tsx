@@ -116,8 +116,9 @@ function Cell({ app, inventory: { env, newest, counts, restarts, policies } }: {
   const rejected = sumInstances(own.filter(({ state }) => state === "rejected"));
   return (
     <div class="row">
-      <a class="quiet" href={at.application(env, app)} title={file.file}>
-        <strong>r{file.release}</strong> <small>{instances > 0 && t.instanceCount(instances)}</small>
+      <a class="quiet" href={at.application(env, app)}>
+        {file.file} <strong>r{file.release}</strong>
+        <small class="block">{instances > 0 && t.instanceCount(instances)}</small>
       </a>
       {rollout && <Pill {...rolloutStatus(rollout)} />}
       {policies.some((policy) => isOwn(policy) && policyStatus(policy).tone === "tuned") && (

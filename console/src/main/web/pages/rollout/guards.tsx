@@ -1,7 +1,8 @@
 import type { Guard, Judged, Rollout } from "../../api/types";
 import { metricFormat } from "../../components/metrics";
 import { Card, Empty } from "../../ui/card";
-import { Chart, type ChartProps, type Point } from "../../ui/chart";
+import { Chart } from "../../ui/chart";
+import type { ChartProps, Point } from "../../ui/chart-props";
 import { Pill, type Status } from "../../ui/status";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";

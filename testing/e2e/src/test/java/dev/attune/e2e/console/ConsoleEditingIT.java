@@ -276,6 +276,34 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
+    void undoneRows_getTheirReleasedTextBack() throws Exception {
+        String text = "mode: 0644 # octal\nold: x # stays\npool: {min: 1, max: 2}\npassword: \"{secret}first\"\n";
+        server.put("undo", "shop", "a.yaml", text);
+        browser.open("envs/undo/apps/shop/files/a.yaml");
+        setValue("mode", "7");
+        setValue("pool.min", "3");
+        setValue("pool.max", "4");
+        setValue("password", "second");
+        addKey("color", "red");
+        browser.click("Remove old");
+        browser.sees("6 keys changed");
+
+        int changed = 6;
+        for (String key : List.of("old", "mode", "color", "password", "pool.min")) {
+            browser.click("Undo the edit of " + key);
+            browser.sees(--changed == 1 ? "1 key changed" : changed + " keys changed");
+        }
+        browser.release();
+
+        awaitContent("envs/undo/apps/shop/files/a.yaml?key=pool.max", "4");
+        awaitContent("envs/undo/apps/shop/files/a.yaml?secrets=reveal&key=password", "first");
+        assertThat(api("GET", "envs/undo/apps/shop/files/a.yaml", "")
+                        .path("text")
+                        .asText())
+                .startsWith("mode: 0644 # octal\nold: x # stays\npool: {min: 1, max: 4}\n");
+    }
+
+    @Test
     void changeRequestOfTwoFiles_isWithdrawnEditedAndReleasedInStages() throws Exception {
         server.put("guarded", "shop", "a.properties", "a=1\n");
         server.put("guarded", "shop", "b.properties", "old=1\n");

@@ -57,6 +57,12 @@ final class ArgumentsTest {
     }
 
     @Test
+    void environmentIsLeftOut_allParametersAreNamed() {
+        assertThat(refused("change", "approve", "3f9c01b2a7d4"))
+                .contains("(expected: attune change approve ENV CHANGE)");
+    }
+
+    @Test
     void applicationIsMissing_isToldWithItsForm() {
         assertThat(refused("env")).contains("ENV/APP");
         assertThat(refused("exec", "ls")).contains("ENV/APP");

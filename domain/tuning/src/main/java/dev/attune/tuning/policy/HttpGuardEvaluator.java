@@ -260,9 +260,9 @@ record HttpGuardEvaluator(
                 baseline.isEmpty() ? "the time before" : history ? "the baseline and the time before" : "the baseline";
         return String.format(
                 Locale.ROOT,
-                "%s is %+.0f%% compared with %s (margin: %.0f%%)",
+                "%s is %+d%% compared with %s (margin: %.0f%%)",
                 what,
-                relative * 100,
+                Math.round(relative * 100),
                 reference,
                 guard.margin() * 100);
     }

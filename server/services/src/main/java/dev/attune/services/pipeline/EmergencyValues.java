@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.diff.ProfileKeys;
+import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Format;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
@@ -159,6 +160,17 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
     public List<Entry> findCurrent(Format format, @Nullable Bytes current) {
         Map<String, String> digests = digest(file, format, current);
         return entries.stream().filter(each -> isIn(each, digests)).toList();
+    }
+
+    /** Returns the current values at which a pipeline stops. It passes a secret, whose value stays on the server. */
+    public List<Entry> findCurrentExceptSecrets(Format format, @Nullable Bytes current) {
+        Map<String, String> values = current == null
+                ? Map.of()
+                : ProfileKeys.read(file.file(), format, current, NodeLimits.parsing())
+                        .orElse(Map.of());
+        return findCurrent(format, current).stream()
+                .filter(each -> !SecretMarks.isSecret(values.getOrDefault(each.key, "")))
+                .toList();
     }
 
     /**

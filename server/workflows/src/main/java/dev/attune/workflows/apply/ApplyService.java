@@ -125,7 +125,7 @@ public final class ApplyService {
                 ? List.of()
                 : new Transactions(store).run(view -> {
                     FileSnapshot snapshot = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file);
-                    return emergency.findCurrent(
+                    return emergency.findCurrentExceptSecrets(
                             snapshot.format(), snapshot.current() == 0 ? null : snapshot.readCurrentContent());
                 });
         return new FileSource(

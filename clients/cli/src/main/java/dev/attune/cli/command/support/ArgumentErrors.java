@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -41,7 +43,7 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
         CommandLine command = failure.getCommandLine();
         String message = failure instanceof UnmatchedArgumentException unmatched
                 ? unmatched(unmatched, command)
-                : String.valueOf(failure.getMessage());
+                : failure.getMessage() + describeParameters(failure);
         if (isJson(arguments)) {
             terminal.err()
                     .println(CliJson.line(CliJson.object()
@@ -52,6 +54,20 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
         terminal.say("attune: " + message);
         terminal.say("Run '" + command.getCommandSpec().qualifiedName() + " --help' for help.");
         return exit;
+    }
+
+    /** The parser reports the last parameter as missing, although the user may have left out an earlier one. */
+    private static String describeParameters(ParameterException failure) {
+        CommandSpec command = failure.getCommandLine().getCommandSpec();
+        List<String> labels = command.positionalParameters().stream()
+                .filter(ArgSpec::required)
+                .map(ArgSpec::paramLabel)
+                .toList();
+        return failure instanceof CommandLine.MissingParameterException missing
+                        && missing.getMissing().stream().allMatch(ArgSpec::isPositional)
+                        && labels.size() > 1
+                ? " (expected: " + command.qualifiedName() + " " + String.join(" ", labels) + ")"
+                : "";
     }
 
     private static boolean isJson(String[] arguments) {

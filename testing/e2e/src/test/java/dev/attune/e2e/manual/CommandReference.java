@@ -9,6 +9,7 @@ import dev.attune.cli.output.Terminal;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -36,7 +37,7 @@ final class CommandReference {
             %s
             -->
 
-            `attune COMMAND --help` also shows an example. [Command line](../use/cli.md) covers addresses, tokens, exit codes
+            `attune COMMAND --help` adds details and an example. [Command line](../use/cli.md) covers addresses, tokens, exit codes
             and the options of `attune demo`. [Settings](settings.md#node-options) has the options of `attune server`.
             Options that a command only names are under [common arguments](#common-arguments).
 
@@ -58,6 +59,8 @@ final class CommandReference {
 
     /** A mixin with more options than this gets a section of its own. */
     private static final int COMMON_OPTIONS_MAX = 2;
+    /** An option outside a mixin is described once if this many commands have it. */
+    private static final int COMMON_USES_MIN = 3;
 
     private final StringBuilder markdown = new StringBuilder();
     /** The items that several commands share. */
@@ -116,7 +119,8 @@ final class CommandReference {
     /** A command of a group gets no heading, because its usage names it. */
     private void appendCommand(CommandSpec command, boolean topLevel) {
         if (topLevel) markdown.append("\n## " + command.qualifiedName() + "\n");
-        String description = escape(command.usageMessage().description());
+        // The further lines of a description repeat the guides.
+        String description = escape(Arrays.copyOf(command.usageMessage().description(), 1));
         if (command.subcommands().isEmpty()) appendUsage(command, description);
         else if (topLevel) markdown.append('\n' + description + '\n');
         for (CommandSpec subcommand : subcommands(command)) appendCommand(subcommand, false);
@@ -138,9 +142,9 @@ final class CommandReference {
                 usage.append(' ').append(syntax(argument).get(0));
                 if (!isSelfExplanatory(argument))
                     (repeated && isAddress(argument) ? commonItems : own).add(item(argument));
-            } else if (!repeated || heading.isEmpty()) {
+            } else if (!repeated || (heading.isEmpty() && uses.getOrDefault(item(argument), 0L) < COMMON_USES_MIN)) {
                 own.add(item(argument));
-            } else if (siblings <= COMMON_OPTIONS_MAX) {
+            } else if (heading.isEmpty() || siblings <= COMMON_OPTIONS_MAX) {
                 links.add("`"
                         + FormerNames.listPresentNames((OptionSpec) argument).get(0) + "`");
                 commonItems.add(item(argument));

@@ -1,5 +1,7 @@
 package dev.attune.e2e.domain;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.harness.rest.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.client.AttuneClient;
@@ -292,6 +294,17 @@ final class ProductionControlsTest extends SharedNodeFixture {
     }
 
     @Test
+void emergencyReleaseOfASecret_isNotSaidToStopPipelines() throws Exception {
+put("rotated/shop/a.properties", "checkout=on\npassword={secret}first\n");
+ok("set rotated/shop/a.properties checkout off --emergency -m outage");
+ok("set rotated/shop/a.properties password second --emergency -m leak");
+
+JsonNode source = RestClient.of(node.cli().endpoints()).withToken(node.cli().token()).json("GET", "/api/v1/envs/rotated/apps/shop/files/a.properties/source", "");
+
+assertThat(source.path("emergencyKeys")).extracting(JsonNode::asText).containsExactly("checkout");
+}
+
+@Test
     void emergencyRelease_stopsAPromotion_untilSomebodyDecides() {
         for (String environment : List.of("s15", "p15"))
             put(environment + "/shop/a.properties", "checkout=on\nsize=1\n");

@@ -1,5 +1,6 @@
 package dev.attune.e2e.manual;
 
+import dev.attune.store.Command;
 import dev.attune.cli.command.CommandTree;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
@@ -122,7 +123,7 @@ final class CommandReference {
         // The further lines of a description repeat the guides.
         String description = escape(Arrays.copyOf(command.usageMessage().description(), 1));
         if (command.subcommands().isEmpty()) appendUsage(command, description);
-        else if (topLevel) markdown.append('\n' + description + '\n');
+        
         for (CommandSpec subcommand : subcommands(command)) appendCommand(subcommand, false);
     }
 
@@ -169,7 +170,7 @@ final class CommandReference {
 
     /** Returns whether the description only repeats the label, as "The ID of the change." does for CHANGE. */
     private static boolean isSelfExplanatory(ArgSpec argument) {
-        return escape(argument.description()).matches("(The|A)( \\w+){1,4}\\.");
+        return escape(argument.description()).matches("(The|A)( [\\w']+){1,4}(, for example \\S+)?\\.");
     }
 
     private static List<ArgSpec> listArguments(CommandSpec command) {

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Orders from one instance without pause, over HTTP, and counts what cannot be priced. */
 final class OrderLoad implements AutoCloseable {
-    private static final long PAUSE_MILLIS = 5;
+    private static final long PAUSE_MILLIS = 50;
 
     private final RestClient service;
     private final Thread thread;

@@ -107,9 +107,10 @@ class DefaultGuardsTest {
             StageVerdict verdict = new Fleet(situation, seed).release(Effect.NONE).verdict;
 
             assertThat(verdict.verdict()).as("seed %d: %s", seed, verdict).isEqualTo(Verdict.OK);
-            assertThat(verdict.tiles()).hasSize(3).noneMatch(tile -> tile.reason().contains("-0%"));
-}
-}
+            assertThat(verdict.tiles()).hasSize(3).noneMatch(tile -> tile.reason()
+                    .contains("-0%"));
+        }
+    }
 
     @Test
     void aPolicysChangeToAllInstances_isComparedWithAShortHistory() {

@@ -43,9 +43,10 @@ final class TuningStory {
         transcript.printHeading("Let a tuning policy size the thread pool");
         List<Integer> ports =
                 world.instances().stream().map(ServiceInstance::port).toList();
-        try (ParcelLoad load = ParcelLoad.start(ports, HIGH_RATE)) {
+        try (ParcelLoad load = ParcelLoad.start(ports, LOW_RATE)) {
             shell.put("demo/orders", "pool.policy", POLICY);
-            transcript.printComment("Each instance now gets " + HIGH_RATE + " requests per second.");
+            load.rate(HIGH_RATE);
+            transcript.printComment("The load rises to " + HIGH_RATE + " requests per second on each instance.");
             int peak = awaitWorkers(workers -> workers >= 7);
             load.rate(LOW_RATE);
             transcript.printComment("The load falls to " + LOW_RATE + " requests per second.");

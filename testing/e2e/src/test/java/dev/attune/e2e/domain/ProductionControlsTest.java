@@ -1,12 +1,12 @@
 package dev.attune.e2e.domain;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.harness.rest.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -294,17 +294,19 @@ final class ProductionControlsTest extends SharedNodeFixture {
     }
 
     @Test
-void emergencyReleaseOfASecret_isNotSaidToStopPipelines() throws Exception {
-put("rotated/shop/a.properties", "checkout=on\npassword={secret}first\n");
-ok("set rotated/shop/a.properties checkout off --emergency -m outage");
-ok("set rotated/shop/a.properties password second --emergency -m leak");
+    void emergencyReleaseOfASecret_isNotSaidToStopPipelines() throws Exception {
+        put("rotated/shop/a.properties", "checkout=on\npassword={secret}first\n");
+        ok("set rotated/shop/a.properties checkout off --emergency -m outage");
+        ok("set rotated/shop/a.properties password second --emergency -m leak");
 
-JsonNode source = RestClient.of(node.cli().endpoints()).withToken(node.cli().token()).json("GET", "/api/v1/envs/rotated/apps/shop/files/a.properties/source", "");
+        JsonNode source = RestClient.of(node.cli().endpoints())
+                .withToken(node.cli().token())
+                .json("GET", "/api/v1/envs/rotated/apps/shop/files/a.properties/source", "");
 
-assertThat(source.path("emergencyKeys")).extracting(JsonNode::asText).containsExactly("checkout");
-}
+        assertThat(source.path("emergencyKeys")).extracting(JsonNode::asText).containsExactly("checkout");
+    }
 
-@Test
+    @Test
     void emergencyRelease_stopsAPromotion_untilSomebodyDecides() {
         for (String environment : List.of("s15", "p15"))
             put(environment + "/shop/a.properties", "checkout=on\nsize=1\n");

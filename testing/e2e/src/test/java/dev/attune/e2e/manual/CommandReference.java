@@ -1,6 +1,5 @@
 package dev.attune.e2e.manual;
 
-import dev.attune.store.Command;
 import dev.attune.cli.command.CommandTree;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
@@ -123,7 +122,7 @@ final class CommandReference {
         // The further lines of a description repeat the guides.
         String description = escape(Arrays.copyOf(command.usageMessage().description(), 1));
         if (command.subcommands().isEmpty()) appendUsage(command, description);
-        
+
         for (CommandSpec subcommand : subcommands(command)) appendCommand(subcommand, false);
     }
 

@@ -283,7 +283,10 @@ class ConsoleEditingIT extends ConsoleFixture {
         setValue("mode", "7");
         setValue("pool.min", "3");
         setValue("pool.max", "4");
-        setValue("password", "second");
+        browser.click("Edit password");
+        browser.write("second");
+        browser.press("Enter");
+        browser.sees("4 keys changed");
         addKey("color", "red");
         browser.click("Remove old");
         browser.sees("6 keys changed");

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Brings parcels to every instance at a given rate, whether the earlier ones are packed or not. */
@@ -24,6 +25,8 @@ final class ParcelLoad implements AutoCloseable {
         return thread;
     });
     private final List<HttpRequest> requests;
+    // On a slow machine, unanswered requests would use up the file descriptors.
+    private final Semaphore openRequests = new Semaphore(200);
 
     private volatile double perSecond;
     // Beat's thread only.
@@ -55,8 +58,13 @@ final class ParcelLoad implements AutoCloseable {
         long now = System.nanoTime();
         owed += (now - lastNanos) / 1e9 * perSecond;
         lastNanos = now;
-        for (; owed >= 1; owed--)
-            for (HttpRequest each : requests) http.sendAsync(each, HttpResponse.BodyHandlers.discarding());
+        for (; owed >= 1; owed--) requests.forEach(this::send);
+    }
+
+    private void send(HttpRequest request) {
+        if (!openRequests.tryAcquire()) return;
+        http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                .whenComplete((response, failure) -> openRequests.release());
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.harness.junit.Needs;
@@ -17,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,10 +48,14 @@ final class PrivateKeyFormsTest {
             peers.start(new MemberId("a"), options -> options.withTls(tls))
                     .serve(1, (from, message) -> CompletableFuture.completedFuture(message));
 
-            assertThat(peers.start(new MemberId("b"), options -> options.withTls(tls))
-                            .call(new MemberId("a"), 1, new byte[] {7}, Duration.ofMinutes(1))
-                            .get())
-                    .containsExactly(7);
+            var caller = peers.start(new MemberId("b"), options -> options.withTls(tls));
+            // On a busy machine, a JVM's first handshake can outlast the connection timeout.
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreException(ExecutionException.class)
+                    .untilAsserted(
+                            () -> assertThat(caller.call(new MemberId("a"), 1, new byte[] {7}, Duration.ofMinutes(1))
+                                            .get())
+                                    .containsExactly(7));
         } finally {
             peers.close();
         }

@@ -35,12 +35,12 @@ use_server_options() {
 }
 
 # The serial collector gives the smallest process and the highest throughput on few cores, but its full collections stop a node for
-# longer the more data it holds. Above 1 GiB, they could outlast the election timeout, so G1 collects concurrently.
+# longer the more data it holds. Above the default heap, they could outlast the election timeout, so G1 collects concurrently.
 add_heap_options() {
   local mebibytes collector=-XX:+UseG1GC size=("-Xmx$1")
   [[ $1 != *% ]] || size=("-XX:MaxRAMPercentage=${1%\%}" "-XX:MinRAMPercentage=${1%\%}")
   measure_heap "$1" "${size[@]}"
-  ((mebibytes > 1024)) || collector=-XX:+UseSerialGC
+  ((mebibytes > 512)) || collector=-XX:+UseSerialGC
   collector=${chosen_collector:-$collector}
   flags+=("$collector" "${size[@]}")
   if [[ $collector == *G1* ]]; then

@@ -210,10 +210,10 @@ final class LauncherTest {
 
     @Test
     void largeHeap_getsAConcurrentCollector() throws Exception {
-        for (String heap : List.of("1g", "1024M", "25%"))
+        for (String heap : List.of("128m", "512M", "10%"))
             assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", heap), "server"))
                     .contains("UseSerialGC");
-        for (String heap : List.of("2G", "1500m", "75%"))
+        for (String heap : List.of("1G", "600m", "75%"))
             assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", heap), "server"))
                     .contains("UseG1GC")
                     .doesNotContain("UseSerialGC");

@@ -8,7 +8,7 @@ import dev.attune.testkit.spring.AttuneFile;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 
-/** Runs in the project that TestkitIT creates, at the testkit's default level. */
+/** Runs in the project that PackagedTestkitIT creates, at the testkit's default level. */
 @AttuneConfigTest(files = @AttuneFile(application = "orders", name = "application.yaml", text = "discount: 5"))
 class SliceTest {
     @Value("${discount}")

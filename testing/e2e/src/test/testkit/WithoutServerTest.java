@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** Runs in the project that TestkitIT creates. */
+/** Runs in the project that PackagedTestkitIT creates. */
 @SpringBootTest(properties = {"attune.enabled=false", "discount=5"})
 class WithoutServerTest {
     @Test

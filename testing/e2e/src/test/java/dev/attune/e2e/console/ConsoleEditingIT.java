@@ -298,12 +298,12 @@ class ConsoleEditingIT extends ConsoleFixture {
         }
         browser.release();
 
-        awaitContent("envs/undo/apps/shop/files/a.yaml?key=pool.max", "4");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(download("envs/undo/apps/shop/files/a.yaml"))
+                        .asString(StandardCharsets.UTF_8)
+                        .startsWith("mode: 0644 # octal\nold: x # stays\npool: {min: 1, max: 4}\n")
+                        .doesNotContain("color: red"));
         awaitContent("envs/undo/apps/shop/files/a.yaml?secrets=reveal&key=password", "first");
-        assertThat(api("GET", "envs/undo/apps/shop/files/a.yaml", "")
-                        .path("text")
-                        .asText())
-                .startsWith("mode: 0644 # octal\nold: x # stays\npool: {min: 1, max: 4}\n");
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the Spring guide's test in the project of "Getting started", with Spring Boot's parent and the packaged testkit. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs("mvn")
-final class TestkitIT {
+final class PackagedTestkitIT {
     private static final String GUIDE = "docs/use/spring.md";
     private static final Map<String, String> MODULES = Map.of(
             "attune", ".",

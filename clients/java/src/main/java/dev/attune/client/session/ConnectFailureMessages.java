@@ -21,7 +21,7 @@ final class ConnectFailureMessages {
                     return new AttuneException(
                             ErrorCode.UNAUTHENTICATED,
                             member + " refuses the token: "
-                                    + answer.findTokenProblem().orElse("it is unknown, revoked or expired"));
+                                    + answer.findTokenProblem().orElse("it is missing, unknown, revoked or expired"));
                 if (status == 403)
                     return new AttuneException(
                             ErrorCode.PERMISSION_DENIED,

@@ -80,7 +80,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                                     .map(UrlCredentials::hideInAddress)
                                     .toList() + ": " + why,
                     advise(resource, config)
-                            + " To let the application start without Attune, import optional:attune: instead.");
+                            + " To let the application start without Attune, import optional:attune: instead. In a test, set attune.enabled=false.");
         if (resource.selection().profile() == null)
             log.warn(resource + " was not read: " + why + "; the application starts with its bundled configuration");
     }

@@ -76,6 +76,7 @@ final class ReleaseStory {
         transcript.printCommand("kill", "-9", Long.toString(leader.pid()));
         leader.kill();
         shell.await("a new leader", () -> api.findLeader().isPresent());
+        transcript.printComment("Its instances move to other nodes, and can be counted twice for a few seconds.");
         shell.run("set", DemoWorld.ADDRESS, DISCOUNT, "15");
         awaitPrice("85.00 EUR");
         world.restart(leader, token);

@@ -44,6 +44,8 @@ final class TuningStory {
         List<Integer> ports =
                 world.instances().stream().map(ServiceInstance::port).toList();
         try (ParcelLoad load = ParcelLoad.start(ports, LOW_RATE)) {
+            transcript.printComment(
+                    "The pool gets its first requests now, so there are no metrics to test the policy on.");
             shell.put("demo/orders", "pool.policy", POLICY);
             load.rate(HIGH_RATE);
             transcript.printComment("The load rises to " + HIGH_RATE + " requests per second on each instance.");
@@ -51,7 +53,7 @@ final class TuningStory {
             load.rate(LOW_RATE);
             transcript.printComment("The load falls to " + LOW_RATE + " requests per second.");
             awaitWorkers(workers -> workers > 0 && workers < peak);
-            shell.run("tune", "explain", "demo/orders/pool", "--limit", "2");
+            shell.run("get", DemoWorld.ADDRESS);
         }
     }
 

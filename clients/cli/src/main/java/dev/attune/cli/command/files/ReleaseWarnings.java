@@ -13,6 +13,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Warns of what may be wrong with a release that was made: placeholders without a value, and instances that reject it.
@@ -50,10 +51,11 @@ final class ReleaseWarnings {
         OutcomeResponse outcome = new KeyStatusReport(client).awaitOutcome(file, release);
         int rejected = outcome.rejected();
         int all = outcome.instances();
-        List<String> effects = describeKeys(outcome);
+        List<String> effects = describeKeys(outcome, client.delivery());
         effects.forEach(context.terminal()::say);
-        // For example, only importers read the file.
-        if (effects.isEmpty()) client.describeDelivery().ifPresent(context.terminal()::say);
+        // For example, only importers read the file. No instance reads a policy.
+        if (effects.isEmpty() && !file.file().endsWith(".policy"))
+            client.describeDelivery().ifPresent(context.terminal()::say);
         UnreachableNodeText.describe(outcome.unreachable()).forEach(context.terminal()::say);
         if (rejected == 0) return 0;
         boolean failed =
@@ -76,14 +78,17 @@ final class ReleaseWarnings {
     }
 
     /** Returns one line for each effect, with the keys that have it. Returns nothing if no instance is connected. */
-    private static List<String> describeKeys(OutcomeResponse outcome) {
+    private static List<String> describeKeys(OutcomeResponse outcome, Optional<String> delivery) {
         int all = outcome.instances();
         List<String> lines = new ArrayList<>(KeyStatusReport.describeEffects(outcome));
 
         int unknown = outcome.keysUnknown();
         if (unknown > 0) lines.add("effect unknown on " + unknown + " of " + all + " instances: no key statuses");
         int open = all - outcome.applied() - outcome.rejected();
-        if (open > 0) lines.add("no report yet from " + open + " of " + all + " instances; see attune instances");
+        // Instances report only their newest release, so after a later write, only the response knows about this one.
+        if (open > 0)
+            lines.add(delivery.filter(any -> open == all)
+                    .orElse("no report yet from " + open + " of " + all + " instances; see attune instances"));
         return lines;
     }
 }

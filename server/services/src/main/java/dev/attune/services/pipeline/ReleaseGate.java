@@ -156,7 +156,8 @@ public final class ReleaseGate {
         String address = file.environment() + "/" + path;
         if (edit instanceof FileEdit.ReleaseCanary release)
             return "attune canary release " + address + " " + release.ruleName() + " --submit";
-        if (edit instanceof FileEdit.OfCanary) return "the same command with --submit";
+        if (edit instanceof FileEdit.OfCanary canary)
+            return "attune canary set " + address + " " + canary.ruleName() + " SAME_OPTIONS --submit";
         if (edit instanceof FileEdit.RollBack back)
             return "attune rollback " + address + " " + back.release() + " --submit";
         if (edit instanceof FileEdit.Delete)

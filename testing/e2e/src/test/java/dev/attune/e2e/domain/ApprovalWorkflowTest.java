@@ -56,7 +56,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
         InProcessCli author = prepare("canary");
         write("canary.yaml", "size: 9\n");
         assertThat(exits(1, "canary set canary/a/app.yaml east -f canary.yaml"))
-                .contains("the same command with --submit");
+                .contains("attune canary set ", " SAME_OPTIONS --submit");
 
         String set = approve(
                 author,

@@ -34,7 +34,7 @@ use_server_options() {
   [ "$java_major" -gt 21 ] || flags+=(-XX:PerfDataSamplingInterval=1000)
 }
 
-# The serial collector gives the smallest process and the highest throughput on few cores, but its full collections stop a node for
+# The serial collector gives the smallest process, but its full collections stop a node for
 # longer the more data it holds. Above the default heap, they could outlast the election timeout, so G1 collects concurrently.
 add_heap_options() {
   local mebibytes collector=-XX:+UseG1GC size=("-Xmx$1")
@@ -43,7 +43,7 @@ add_heap_options() {
   ((mebibytes > 512)) || collector=-XX:+UseSerialGC
   collector=${chosen_collector:-$collector}
   flags+=("$collector" "${size[@]}")
-  if [[ $collector == *G1* ]]; then
+  if [[ $collector == *G1* && $options != *MaxGCPauseMillis* ]]; then
     add_options server-g1
   elif [[ $collector == *Serial* ]] && ((mebibytes <= 512)); then
     if ((mebibytes >= 256)); then add_options server-default-heap; else add_options server-small-heap; fi

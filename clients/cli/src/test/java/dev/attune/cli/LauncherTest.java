@@ -220,6 +220,17 @@ final class LauncherTest {
     }
 
     @Test
+    void pauseGoalInAVariableOfTheJvm_isNotOverridden() throws Exception {
+        assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", "2g"), "server"))
+                .contains("MaxGCPauseMillis");
+        assertThat(startWithPath(
+                        pathWithJdk(),
+                        Map.of("ATTUNE_HEAP", "2g", "JAVA_TOOL_OPTIONS", "-XX:MaxGCPauseMillis=20"),
+                        "server"))
+                .doesNotContain("MaxGCPauseMillis");
+    }
+
+    @Test
     void collectorInAVariableOfTheJvm_isTheOnlyOne() throws Exception {
         for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
             for (String command : List.of("server", "list", "simulate"))

@@ -33,10 +33,6 @@ final class LaunchedCluster implements AutoCloseable {
     private String token = "";
     private boolean delete;
 
-    LaunchedCluster(Path launcher, List<String> nodeOptions) throws IOException {
-        this(launcher, nodeOptions, false);
-    }
-
     /** @param ownSessions whether to start each node in its own session. Linux then shares the CPU between processes instead of threads */
     LaunchedCluster(Path launcher, List<String> nodeOptions, boolean ownSessions) throws IOException {
         this.nodeOptions = nodeOptions.toArray(String[]::new);

@@ -262,8 +262,7 @@ public final class TokenService implements Authorizer {
 
     /** Returns the writes that delete a token and everything that depends on it. */
     static List<Operation> planDeletion(TokenRecord token) {
-        List<Operation> writes = new ArrayList<>(BrowserSessions.endOf(token.id()));
-        writes.add(Operation.Delete.of(token.key()));
+        List<Operation> writes = new ArrayList<>(LoginService.end(token));
         writes.add(Operation.Delete.of(SigningKey.key(token.id())));
         return writes;
     }

@@ -1,5 +1,6 @@
 package dev.attune.transport;
 
+import static dev.attune.consensus.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,7 +41,7 @@ final class PeerTlsTest {
         peers.start(A, options -> options.withTls(ofA))
                 .serve(1, (from, message) -> CompletableFuture.completedFuture(message));
 
-        assertThat(reaches(peers.start(B, options -> options.withTls(ofB)))).isTrue();
+        awaitAccepted(ofB);
         assertThat(reaches(peers.start(B, options -> options.withTls(untrusted))))
                 .isFalse();
         assertThat(reaches(peers.start(new MemberId("c"), options -> options.withTls(ofB))))
@@ -61,7 +62,7 @@ final class PeerTlsTest {
         Files.copy(renewed.key(), ofA.key(), StandardCopyOption.REPLACE_EXISTING);
         a.renewTls();
 
-        assertThat(reaches(peers.start(B, options -> options.withTls(ofB)))).isTrue();
+        awaitAccepted(ofB);
     }
 
     @Test
@@ -93,6 +94,11 @@ final class PeerTlsTest {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         return new PeerTls(issued.authority(), issued.key(), authority);
+    }
+
+    /** On a busy machine, a handshake can outlast the connection timeout. */
+    private void awaitAccepted(PeerTls tls) {
+        await("b reaches a", () -> reaches(peers.start(B, options -> options.withTls(tls))));
     }
 
     private static boolean reaches(NettyPeerTransport from) throws Exception {

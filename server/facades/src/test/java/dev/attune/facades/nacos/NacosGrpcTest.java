@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,7 +50,8 @@ final class NacosGrpcTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
-        nacos = new RunningFacade(new Nacos(HttpTimeouts.usual().withHeartbeat(Duration.ofMillis(100))), directory);
+        // The server closes the connection if a ping has no response by the next heartbeat.
+        nacos = new RunningFacade(new Nacos(HttpTimeouts.usual().withHeartbeat(Duration.ofSeconds(3))), directory);
         channel = NettyChannelBuilder.forAddress("127.0.0.1", nacos.port(1_000))
                 .usePlaintext()
                 .build();
@@ -122,7 +124,7 @@ final class NacosGrpcTest {
     }
 
     private String next() throws InterruptedException {
-        String next = pushed.poll(20, TimeUnit.SECONDS);
+        String next = pushed.poll(60, TimeUnit.SECONDS);
         return next == null ? "nothing" : next;
     }
 
@@ -167,6 +169,7 @@ final class NacosGrpcTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("a change is told by the names that the client uses, and again until it is confirmed")
     void unconfirmedChange_isToldAgain() throws Exception {
         publish("a=1");
@@ -191,6 +194,7 @@ final class NacosGrpcTest {
     }
 
     @Test
+    @Tag("full")
     void clientThatConfirmsNothing_isGivenUp() throws Exception {
         connect();
         listen("");

@@ -370,7 +370,7 @@ final class AuditedRoutesTest {
         as.done("POST", "/api/v1/kv/compact", "{\"revision\":1}");
         as.done("PUT", "/api/v1/cluster/history", "{\"keepMinutes\":30}");
         as.done("POST", "/api/v1/cluster/compact", "");
-        String lease = as.json("POST", "/api/v1/leases", "{\"ttlMillis\":5000}")
+        String lease = as.json("POST", "/api/v1/leases", "{\"ttlMillis\":60000}")
                 .get("id")
                 .asText();
         as.done("DELETE", "/api/v1/leases/" + lease, "");

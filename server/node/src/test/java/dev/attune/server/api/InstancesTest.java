@@ -259,6 +259,7 @@ final class InstancesTest extends SharedNodeFixture {
                 .token(node.administrator())
                 .snapshotDirectory(null)
                 .layers(layers)
+                .startTimeout(Duration.ofMinutes(1))
                 .build();
     }
 

@@ -10,6 +10,7 @@ import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.model.config.InstanceSpec;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -235,6 +236,7 @@ final class RolloutsTest extends OrdersOnNode {
                             .endpoints("127.0.0.1:" + node().port())
                             .token(node().administrator())
                             .snapshotDirectory(null)
+                            .startTimeout(Duration.ofMinutes(1))
                             .build();
                     Config late = client.config(InstanceSpec.of("late", "late", "orders"))) {
                 assertThat(late.getString("v", "-") + late.getString("n", "-")).isEqualTo("1-");

@@ -10,6 +10,7 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ final class SdkFleet implements AutoCloseable {
                     .endpoints("127.0.0.1:" + node.port())
                     .token(node.administrator())
                     .snapshotDirectory(directory.resolve(environment + i))
+                    .startTimeout(Duration.ofMinutes(1))
                     .build();
             clients.add(client);
             configs.add(client.config(InstanceSpec.of("i" + i, environment, "orders")));

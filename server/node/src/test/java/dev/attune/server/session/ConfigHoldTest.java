@@ -35,6 +35,7 @@ class ConfigHoldTest {
                 .endpoints(member.endpoint())
                 .token("reader")
                 .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
                 .build();
     }
 

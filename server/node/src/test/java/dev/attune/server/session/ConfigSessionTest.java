@@ -57,10 +57,16 @@ class ConfigSessionTest {
     }
 
     private AttuneClient client(String endpoint) {
+        return client(endpoint, Duration.ofMinutes(1));
+    }
+
+    private AttuneClient client(String endpoint, Duration startTimeout) {
         return AttuneClient.builder()
                 .endpoints(endpoint)
                 .token("reader")
                 .snapshotDirectory(directory)
+                .connectTimeout(Duration.ofMinutes(1))
+                .startTimeout(startTimeout)
                 .build();
     }
 
@@ -236,7 +242,8 @@ class ConfigSessionTest {
             awaitSaved(3);
         }
         files.restoreTo(1);
-        try (AttuneClient client = client();
+        // The client refuses the update, so it waits for the whole start timeout.
+        try (AttuneClient client = client(member.endpoint(), Duration.ofSeconds(5));
                 Config config = client.config(ORDERS)) {
             assertThat(config.source()).isEqualTo(ConfigSource.SNAPSHOT);
             assertThat(config.getInt("a", 0)).isEqualTo(9);

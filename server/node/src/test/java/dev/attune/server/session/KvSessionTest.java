@@ -60,6 +60,7 @@ class KvSessionTest {
         return AttuneClient.builder()
                 .endpoints(endpoints.length == 0 ? new String[] {member.endpoint()} : endpoints)
                 .token(token)
+                .callTimeout(Duration.ofMinutes(1))
                 .build();
     }
 

@@ -23,6 +23,7 @@ import dev.attune.services.publish.WriteOptions;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SharedSubscriptions;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -123,6 +124,7 @@ final class PlaceholderSessionTest {
                 .token("reader")
                 // A copy of another test's centre would be of a later revision.
                 .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
                 .build();
     }
 

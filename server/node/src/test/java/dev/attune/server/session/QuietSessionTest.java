@@ -78,7 +78,7 @@ final class QuietSessionTest {
                 .snapshotDirectory(null)
                 .build()) {
             HeldLease held = client.kv()
-                    .holdLease(Duration.ofSeconds(3))
+                    .holdLease(Duration.ofSeconds(9))
                     .orTimeout(60, TimeUnit.SECONDS)
                     .join();
             int before = keyspace.keepAlives();

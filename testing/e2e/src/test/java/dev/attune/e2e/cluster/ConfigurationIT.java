@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,7 @@ class ConfigurationIT {
                         .endpoints(cluster.endpoints())
                         .token(cluster.token())
                         .snapshotDirectory(null)
+                        .startTimeout(Duration.ofMinutes(1))
                         .build();
                 Config config = client.config(InstanceSpec.of("i1", "prod", "orders"))) {
             BoundRecord<Pool> pool = config.bind("pool", Pool.class);
@@ -157,7 +159,9 @@ class ConfigurationIT {
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         Terminal terminal =
                 new Terminal(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), print, print, false);
-        exit = AttuneCli.run(arguments, terminal, environment, directory);
+        String[] words = Stream.concat(Stream.of("--timeout", "120"), Stream.of(arguments))
+                .toArray(String[]::new);
+        exit = AttuneCli.run(words, terminal, environment, directory);
         return out.toString(StandardCharsets.UTF_8);
     }
 

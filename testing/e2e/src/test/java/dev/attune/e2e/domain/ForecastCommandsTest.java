@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.model.config.InstanceSpec;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,7 @@ class ForecastCommandsTest extends VotingFixture {
                 .endpoints(node.cli().endpoints())
                 .token(node.cli().token())
                 .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
                 .build();
         clients.add(client);
         Config config = client.config(InstanceSpec.of("i1", environment, "orders"));

@@ -8,6 +8,7 @@ import dev.attune.client.config.Config;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -232,6 +233,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
                 .endpoints(node.cli().endpoints())
                 .token(node.cli().token())
                 .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
                 .build()) {
             Config config = client.config(InstanceSpec.of("i1", "p17", "shop"));
             ok("change create p17 --submit --set shop/a.properties:size=2 --strategy staged --stage 1:3600");

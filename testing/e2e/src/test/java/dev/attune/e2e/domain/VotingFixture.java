@@ -51,6 +51,7 @@ abstract class VotingFixture extends SharedNodeFixture {
                 .endpoints(node.cli().endpoints())
                 .token(node.cli().token())
                 .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
                 .build();
         clients.add(client);
         Config config = client.config(InstanceSpec.of(id, environment, "orders"));

@@ -152,6 +152,8 @@ final class AgentIT {
         assertThat(rollout.path("phase").asText()).isEqualTo("ROLLED_BACK");
         assertThat(rollout.path("reason").asText()).contains("exited with code 3");
 
+        // The signal would kill a script that has not set its trap yet.
+        await().atMost(TIMEOUT).until(() -> Files.readString(trail).equals("2\n2\n"));
         exec.signal("USR1");
         await().atMost(TIMEOUT).until(() -> Files.readString(trail).equals("2\n2\nUSR1\n"));
         assertThat(exec.errors()).contains("the key path is ignored");
@@ -312,6 +314,7 @@ final class AgentIT {
                         .endpoints(cluster.endpoints())
                         .token(token)
                         .snapshotDirectory(null)
+                        .startTimeout(Duration.ofMinutes(1))
                         .build();
                 Config config = client.config(InstanceSpec.of("sdk", "prod", "vault"))) {
             assertThat(config.get("user")).contains("shop");
@@ -375,6 +378,7 @@ final class AgentIT {
         awaitInstances("crash", 1);
         put("crash", "app.properties", "n=boom");
         awaitRejection("crash", "exited with code 1");
+        await().atMost(TIMEOUT).until(() -> Files.readAllLines(trail).size() == 3);
 
         stopProcesses();
         processes.add(attune.start(exec));

@@ -177,7 +177,8 @@ final class AgentProgramsIT {
                         .path("phase")
                         .asText())
                 .isEqualTo("COMMITTED");
-        assertThat(get(ports.get(1), "/")).contains("201 Created");
+        // An old worker can still accept a connection after the reload.
+        await().atMost(TIMEOUT).until(() -> get(ports.get(1), "/").contains("201 Created"));
         awaitStatus("turns", "fail the check too");
     }
 

@@ -66,6 +66,7 @@ final class ReadersIT {
                     .endpoints(cluster.endpoints())
                     .token(cluster.token())
                     .snapshotDirectory(directory.resolve("copies"))
+                    .startTimeout(Duration.ofMinutes(1))
                     .callTimeout(Duration.ofSeconds(30))
                     .build()) {
                 client.files().publish(file, Bytes.utf8("greeting=0\n"), "").get(30, TimeUnit.SECONDS);

@@ -37,7 +37,8 @@ final class RepositoryIT {
             public class Shop {
                 public static void main(String[] given) {
                     var client = dev.attune.client.AttuneClient.builder()
-                            .endpoints(given[0]).token(given[1]).snapshotDirectory(null).build();
+                            .endpoints(given[0]).token(given[1]).snapshotDirectory(null)
+                            .startTimeout(java.time.Duration.ofMinutes(1)).build();
                     var config = client.config(dev.attune.model.config.InstanceSpec.of("shop-1", "prod", "shop"));
                     System.exit(config.getInt("size", 0) == 7 && dev.attune.model.AttuneVersion.TEXT.equals(given[2]) ? 0 : 1);
                 }

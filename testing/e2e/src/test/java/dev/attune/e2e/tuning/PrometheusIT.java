@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -199,6 +200,7 @@ final class PrometheusIT {
                     .endpoints(cluster.endpoints())
                     .token(cluster.token())
                     .snapshotDirectory(null)
+                    .startTimeout(Duration.ofMinutes(1))
                     .build();
             started.push(client);
             instances.put(id, client.config(InstanceSpec.of(id, "prod", "orders")));

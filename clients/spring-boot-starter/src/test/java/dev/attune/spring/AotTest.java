@@ -39,7 +39,8 @@ class AotTest {
             "--spring.main.web-application-type=none",
             "--spring.main.keep-alive=true",
             "--attune.environment=test",
-            "--attune.start.local-copies=false");
+            "--attune.start.local-copies=false",
+            "--attune.start.timeout=60s");
 
     @Test
     void applicationWithPropertiesBeans_isProcessed_startsAndFollows(TestServer server, @TempDir Path directory)

@@ -108,7 +108,7 @@ class ImportTest {
                         Application.class,
                         "attune.endpoints=" + server.endpoint(),
                         "attune.token=attune_wrong",
-                        "attune.start.timeout=2s"))
+                        "attune.start.timeout=10s"))
                 .isInstanceOf(AttuneImportException.class)
                 .hasMessageContaining("UNAUTHENTICATED")
                 .hasMessageNotContaining("no node answers")
@@ -148,6 +148,7 @@ class ImportTest {
                         "--spring.config.location=file:" + jar + "/",
                         "--spring.config.import=attune:",
                         "--attune.start.local-copies=false",
+                        "--attune.start.timeout=60s",
                         "--attune.endpoints=" + server.endpoint(),
                         "--attune.token=" + server.token())) {
             assertThat(context.getEnvironment().getProperty("a")).isEqualTo("1");

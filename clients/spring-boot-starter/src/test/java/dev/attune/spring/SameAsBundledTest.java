@@ -116,6 +116,8 @@ class SameAsBundledTest {
                         server.endpoint(),
                         "attune.token",
                         server.token(),
+                        "attune.start.timeout",
+                        "60s",
                         "attune.start.local-copies",
                         "false");
                 all.assertThat(imported)

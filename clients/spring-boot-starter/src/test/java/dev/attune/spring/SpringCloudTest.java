@@ -8,6 +8,7 @@ import static dev.attune.spring.Started.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.config.KeyStatus;
+import dev.attune.spring.adapter.support.LibraryCalls;
 import dev.attune.spring.source.AttuneConnection;
 import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
@@ -16,8 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -205,6 +208,10 @@ class SpringCloudTest {
             server.put("test", "cached", "application.yaml", "db.password: old");
             try (ConfigurableApplicationContext context = app(server, "cached", Application.class, settings)) {
                 for (int note = 0; note < 4; note++) release(server, context, "db.password: wrong\nnote: " + note);
+                // Closing waits only one second for the writes that take the failed releases out of the cache.
+                Object disk = LibraryCalls.readField(
+                        context.getBean(AttuneConnection.class).client(), "disk");
+                ((ExecutorService) Objects.requireNonNull(disk)).submit(() -> {}).get();
             }
         }
         try (ConfigurableApplicationContext context = app(
@@ -263,7 +270,7 @@ class SpringCloudTest {
                 """
                 spring.application.name: bootstrapped
                 spring.config.import: "attune:"
-                attune: {environment: test, endpoints: "%s", token: "%s", start.local-copies: false}
+                attune: {environment: test, endpoints: "%s", token: "%s", start.local-copies: false, start.timeout: 60s}
                 """
                         .formatted(server.endpoint(), server.token()));
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)

@@ -88,7 +88,8 @@ final class SharedConnectionTest {
         assertThat(get(open.get(49).response()).statusCode()).isEqualTo(429);
         others.close();
         open.forEach(HttpClientRequest::reset);
-        get(open.get(0).connection().ping(Buffer.buffer(new byte[8])));
+        // The server handles the frames of a connection in order, so any response shows that it has seen the resets.
+        get(client.request(HttpMethod.GET, port, "127.0.0.1", "/missing").compose(HttpClientRequest::send));
         // The connection itself counts in the same pool.
         long connectionBytes = 17 << 10;
         assertThat(share.used()).isGreaterThan(connectionBytes + 10_000);

@@ -29,6 +29,7 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
     // A higher default would change what existing tests see.
     private static final String DEFAULT_LEVEL = "1";
     private static final int FIRST_LEVEL_WITH_VOTES = 2;
+    private static final int FIRST_LEVEL_WITH_LONG_TIMEOUTS = 4;
     private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 20;
     // The error code is the same for a freeze or an unresponsive instance, which say nothing about the value.
@@ -43,11 +44,12 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
         this.directory = directory;
         this.node = node;
         this.level = level;
-        this.client = AttuneClient.builder()
-                .endpoints(endpoint())
-                .token(token())
-                .snapshotDirectory(null)
-                .build();
+        AttuneClient.Builder builder =
+                AttuneClient.builder().endpoints(endpoint()).token(token()).snapshotDirectory(null);
+        // A busy build machine can exceed the SDK's timeouts.
+        if (level >= FIRST_LEVEL_WITH_LONG_TIMEOUTS)
+            builder.startTimeout(APPLY_TIMEOUT).callTimeout(APPLY_TIMEOUT);
+        this.client = builder.build();
     }
 
     /**

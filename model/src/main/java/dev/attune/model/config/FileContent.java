@@ -54,9 +54,9 @@ public record FileContent(
 
     /** Returns whether both have the same release, content, keys and layers. The revision is ignored. */
     public boolean showsSameAs(FileContent other) {
-        return file.equals(other.file)
+        return release == other.release
+                && file.equals(other.file)
                 && cluster.equals(other.cluster)
-                && release == other.release
                 && sha256.equals(other.sha256)
                 && Objects.equals(keys, other.keys)
                 && layers.equals(other.layers);

@@ -1,8 +1,6 @@
 package dev.attune.model.config;
 
 import dev.attune.model.Bytes;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +27,7 @@ public record FileLayer(
     public FileLayer {
         if (release < 1) throw new IllegalArgumentException("release: " + release + " (expected: >= 1)");
         if (keys != null) keys = PackedKeys.copyOf(keys);
-        replaced = Collections.unmodifiableMap(new LinkedHashMap<>(replaced));
+        replaced = PackedKeys.copyOf(replaced);
     }
 
     /**

@@ -4,10 +4,8 @@ import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,9 +67,9 @@ public final class PackedKeys extends AbstractMap<String, String> {
         return characters;
     }
 
-    /** Returns an unmodifiable copy in the same order. Packed keys are shared instead. */
+    /** Returns an unmodifiable copy in the same order. Packed keys and earlier copies are shared instead. */
     public static Map<String, String> copyOf(Map<String, String> keys) {
-        return keys instanceof PackedKeys ? keys : Collections.unmodifiableMap(new LinkedHashMap<>(keys));
+        return keys instanceof PackedKeys || keys instanceof FrozenKeys ? keys : new FrozenKeys(keys);
     }
 
     /** Returns the key and value at a position in document order. */

@@ -1,6 +1,7 @@
 package dev.attune.model.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,20 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class PackedKeysTest {
+    @Test
+    void copyOfFewKeys_isImmutableAndShared() {
+        Map<String, String> keys = new LinkedHashMap<>(Map.of("b", "1"));
+        keys.put("a", "2");
+        Map<String, String> copy = PackedKeys.copyOf(keys);
+        keys.clear();
+
+        assertThat(copy)
+                .containsExactly(Map.entry("b", "1"), Map.entry("a", "2"))
+                .isSameAs(PackedKeys.copyOf(copy));
+        assertThatThrownBy(() -> copy.replaceAll((key, value) -> "")).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(copy::clear).isInstanceOf(UnsupportedOperationException.class);
+    }
+
     @Test
     void packedKeys_equalTheirSourceInOrderAndLookups() {
         Random random = new Random(1);

@@ -103,18 +103,16 @@ public final class ConfigSnapshot {
      * Merges the keys of all files. The first file that has a key wins, in the requested order or else by name. A list
      * is taken from one file as a whole.
      */
-    private static Map<String, String> merge(Map<String, FileContent> files, List<String> order) {
+    private static MergedKeys merge(Map<String, FileContent> files, List<String> order) {
         MergedKeys merged = new MergedKeys();
         for (String name : order.isEmpty() ? files.keySet() : order) {
             FileContent file = files.get(name);
             Map<String, String> keys = file == null ? null : file.keys();
             if (file == null || keys == null) continue;
-            Map<String, String> written = new LinkedHashMap<>(keys);
             // A file without layers was resolved by the node, so whatever looks like a placeholder is literal text.
-            if (file.layers().isEmpty()) written.replaceAll((key, value) -> Placeholders.ofText(value));
-            merged.add(written);
+            merged.add(file.layers().isEmpty() ? Layers.escape(keys) : keys);
         }
-        return merged.keys();
+        return merged;
     }
 
     /** Whether all files arrived with their placeholders unresolved. */

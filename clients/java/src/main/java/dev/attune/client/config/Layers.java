@@ -48,13 +48,16 @@ public record Layers(Function<String, @Nullable String> over, Map<String, String
         return key.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
     }
 
-    /** Returns the effective keys, with overrides and defaults applied and placeholders resolved. */
-    Seen seen(Map<String, String> written) {
-        MergedKeys all = new MergedKeys();
-        all.add(written);
-        Map<String, String> defaults = new LinkedHashMap<>(under);
-        defaults.replaceAll((key, value) -> Placeholders.ofText(value));
-        all.add(defaults);
+    /** Returns a copy in which nothing counts as a placeholder. */
+    static Map<String, String> escape(Map<String, String> keys) {
+        Map<String, String> literal = new LinkedHashMap<>(keys);
+        literal.replaceAll((key, value) -> Placeholders.ofText(value));
+        return literal;
+    }
+
+    /** Adds the defaults to the keys of the files, and returns the effective keys, with overrides applied and placeholders resolved. */
+    Seen seen(MergedKeys all) {
+        all.add(escape(under));
         Placeholders placeholders = new Placeholders(
                 name -> {
                     String wins = over.apply(name);

@@ -31,8 +31,7 @@ public record Layer(Coordinate file, long release, Map<String, String> keys, Lis
      */
     public static Layer of(
             Coordinate file, long release, Map<String, String> keys, Map<String, String> pieces, boolean fixed) {
-        if (keys instanceof PackedKeys
-                && !fixed
+        if (!fixed
                 && keys.keySet().stream().noneMatch(Imports::isImport)
                 && keys.values().stream()
                         .allMatch(value -> Placeholders.filled(value, pieces).equals(value)))

@@ -110,10 +110,9 @@ public final class WriteRecords {
         for (int i = operations.size() - 1; i >= 0; i--) {
             if (!(operations.get(i) instanceof Operation.Put put) || !AUDIT_RECORDS.contains(put.key())) continue;
             List<Operation> all = new ArrayList<>(operations);
-            AuditRecord record = AuditRecord.decode(put.value());
-            Bytes extended = record.withWrite(write).encode();
+            Bytes extended = AuditRecord.addWrite(put.value(), write);
             if (extended.size() - put.value().size() > BYTES_MAX)
-                extended = record.withWrite(write.withoutFiles()).encode();
+                extended = AuditRecord.addWrite(put.value(), write.withoutFiles());
             all.set(i, Operation.Put.of(put.key(), extended));
             return all;
         }

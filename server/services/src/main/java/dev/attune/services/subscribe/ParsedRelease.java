@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer written, boolean merged) {
     static final long TEXT_WEIGHT = 2;
-    // Two strings and an entry in each of three maps.
+    // Two strings and an entry in each of up to three maps.
     private static final int KEY_BYTES = 230;
     private static final int OVERHEAD_BYTES = 1 << 10;
 
@@ -55,7 +55,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         Release release = stored.release();
         Document document = document(file, stored, limits);
         Map<String, String> keys = document == null ? null : stored.fixed() ? document.undivided() : document.keys();
-        if (keys != null) keys = PackedKeys.pack(keys, release.sha256());
+        if (keys != null) keys = PackedKeys.copyOf(PackedKeys.pack(keys, release.sha256()));
         Map<String, String> pieces = document == null ? Map.of() : stored.pieces(document.values(), limits);
         Layer layer = keys == null ? null : layer(file, stored, keys, pieces);
         FileContent content = new FileContent(

@@ -211,7 +211,9 @@ class SpringCloudTest {
                 // Closing waits only one second for the writes that take the failed releases out of the cache.
                 Object disk = LibraryCalls.readField(
                         context.getBean(AttuneConnection.class).client(), "disk");
-                ((ExecutorService) Objects.requireNonNull(disk)).submit(() -> {}).get();
+                ((ExecutorService) Objects.requireNonNull(disk))
+                        .submit(() -> {})
+                        .get();
             }
         }
         try (ConfigurableApplicationContext context = app(

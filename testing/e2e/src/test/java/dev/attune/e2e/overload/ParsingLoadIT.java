@@ -3,6 +3,7 @@ package dev.attune.e2e.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.RestClient;
@@ -34,6 +35,7 @@ final class ParsingLoadIT {
     Path directory;
 
     @Test
+    @OnlyInLongRun
     void concurrentParsing_endsNoNode() throws Exception {
         try (ServerCluster cluster = prepare()) {
             RestClient api = start(cluster, "512m");

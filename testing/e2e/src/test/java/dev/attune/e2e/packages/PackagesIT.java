@@ -2,6 +2,7 @@ package dev.attune.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +34,6 @@ final class PackagesIT {
         "archive.sh, unpacked and used",
         "debian.sh, 'installed, used and removed'",
         "container.sh kubelet.sh kubernetes.sh, rolled through all pods",
-        "hosts.sh, followed to its end",
     })
     void packageOnAnotherMachine_servesAValue(String scripts, String end) throws Exception {
 
@@ -57,6 +58,12 @@ final class PackagesIT {
         assertThat(machine.out().strip()).endsWith(end);
         assertThat(machine.code()).isZero();
         if (scripts.equals("hosts.sh")) System.out.print(machine.out());
+    }
+
+    @Test
+    @OnlyInLongRun
+    void productionGuide_worksOnSeveralHosts() throws Exception {
+        packageOnAnotherMachine_servesAValue("hosts.sh", "followed to its end");
     }
 
     private static String resource(String name) throws Exception {

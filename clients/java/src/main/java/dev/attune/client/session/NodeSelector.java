@@ -34,6 +34,8 @@ final class NodeSelector {
     private int lastLoad;
     private int backoffReports;
     private int reportsToSkip;
+    // Whether a directive has come since the last report.
+    private volatile boolean directed;
 
     /** An address to try, and the nodes that are worth moving to. A load balancer may connect the address to any node. */
     record Target(URI endpoint, Predicate<Link> accepts) {}
@@ -60,6 +62,11 @@ final class NodeSelector {
         return lastLoad;
     }
 
+    /** Records that an instance takes part in a write or rollout. Only its node awaits its report, so it does not move for the load now. */
+    void recordDirective() {
+        directed = true;
+    }
+
     /** Records a successful move, which ends the backoff. */
     synchronized void recordMove() {
         backoffReports = 0;
@@ -82,12 +89,14 @@ final class NodeSelector {
         // A client that has just started leaves the wrong data center at once.
         double urgent = firstReport ? 1 : MOVE_PROBABILITY_MAX;
         firstReport = false;
+        boolean inWrite = directed;
+        directed = false;
         if (reportsToSkip > 0) {
             reportsToSkip--;
             return Optional.empty();
         }
         List<NodeLoad> preferred = findPreferred(nodes);
-        if (preferred.contains(own)) return balance(own, preferred, streams);
+        if (preferred.contains(own)) return inWrite ? Optional.empty() : balance(own, preferred, streams);
         if (!preferred.isEmpty()) return pick(preferred, urgent);
         if (own.isAvailable()) return Optional.empty();
         // A node that is cut off cannot know which of the others this client can reach.
@@ -141,7 +150,8 @@ final class NodeSelector {
         List<NodeLoad> lighter = peers.stream()
                 .filter(node -> node.instances() < mean && own.instances() - node.instances() > streams)
                 .toList();
-        return pick(lighter, Math.min(MOVE_PROBABILITY_MAX, (own.instances() - mean) / own.instances() / 2));
+        return pick(lighter, Math.min(MOVE_PROBABILITY_MAX, (own.instances() - mean) / own.instances() / 2))
+                .map(target -> new Target(target.endpoint(), target.accepts().and(link -> !directed)));
     }
 
     private Optional<Target> pick(List<NodeLoad> nodes, double probability) {

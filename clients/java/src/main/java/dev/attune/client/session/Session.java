@@ -458,6 +458,7 @@ public final class Session implements AutoCloseable {
                         if (!triesAnotherNode(current, stream, cancelled)) cancelled(stream, cancelled);
                     } else {
                         stream.tried.clear();
+                        if (frame instanceof ServerFrame.Directed) nodes.recordDirective();
                         stream.received(frame);
                     }
                 }

@@ -3,8 +3,10 @@ package dev.attune.client.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.client.kv.KvClient;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.NodeLoad;
 import dev.attune.model.session.ServerFrame;
 import dev.attune.model.session.SessionProtocol;
@@ -83,6 +85,25 @@ final class ClientBalancingTest {
                         .sum())
                 .as("moves")
                 .isLessThan(size);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void clientInAWrite_staysOnItsBusyNode_untilWritesPause(boolean askedWhileDialing) {
+        Client client = new Client("a:1");
+        String loads = "a a:1 us 900\nb b:1 us 0";
+        var directive = new ServerFrame.Directed(1, new Directive(Directive.Kind.PREPARE, 1, 1, 1), Bytes.EMPTY);
+        for (int i = 0; i < 50; i++) {
+            if (askedWhileDialing) client.notice(SessionProtocol.NODES_ID, loads, 0);
+            client.members.open.get(0).say(directive);
+            client.pass(10);
+            client.report(1, loads);
+            assertThat(client.node()).isEqualTo("a");
+        }
+
+        client.report(200, loads);
+
+        assertThat(client.node()).isEqualTo("b");
     }
 
     @Test

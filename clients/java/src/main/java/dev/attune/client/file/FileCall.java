@@ -35,6 +35,11 @@ final class FileCall extends Call<FileRelease> {
     protected void failed(ErrorCode code, String message) {
         // The conflict may be with an earlier attempt of this same call, which replaced the base release.
         boolean open = code == ErrorCode.CONFLICT && wasRepeated();
-        completeExceptionally(new AttuneException(open ? ErrorCode.OUTCOME_UNKNOWN : code, message));
+        completeExceptionally(
+                open
+                        ? new AttuneException(
+                                ErrorCode.OUTCOME_UNKNOWN,
+                                "the file has changed, possibly by an earlier attempt of this call; " + message)
+                        : new AttuneException(code, message));
     }
 }

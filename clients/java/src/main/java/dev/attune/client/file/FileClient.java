@@ -29,7 +29,7 @@ public final class FileClient {
         this.timeoutNanos = timeout.toNanos();
     }
 
-    /** Publishes a release with this content, regardless of the current release. */
+    /** Publishes a release with this content, regardless of the current release. Fails with {@code CONFLICT} if other writers come first 16 times. */
     public CompletableFuture<FileRelease> publish(Coordinate file, Bytes text, String message) {
         return publishLatest(file, text, message, 1);
     }

@@ -83,7 +83,10 @@ final class ReleaseWarnings {
         List<String> lines = new ArrayList<>(KeyStatusReport.describeEffects(outcome));
 
         int unknown = outcome.keysUnknown();
-        if (unknown > 0) lines.add("effect unknown on " + unknown + " of " + all + " instances: no key statuses");
+        // Observers count as unknown, but not as instances.
+        if (unknown > 0)
+            lines.add("effect unknown on " + unknown + (unknown > all ? "" : " of " + all)
+                    + " instances: no key statuses");
         int open = all - outcome.applied() - outcome.rejected();
         // Instances report only their newest release, so after a later write, only the response knows about this one.
         if (open > 0)

@@ -6,7 +6,6 @@ import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,17 +64,6 @@ public record AuditRecord(
 
     public Bytes encode() {
         return Records.write(this);
-    }
-
-    /** Returns the stored form of a record with this write. Every write does this, so the record is extended without being decoded. */
-    public static Bytes addWrite(Bytes stored, WriteRecord write) {
-        byte[] json = stored.unsafeArray();
-        // The write is the last property, and the only one that is an object.
-        if (json[json.length - 2] == '}') return decode(stored).withWrite(write).encode();
-        return Bytes.wrap(Arrays.copyOf(json, json.length - 1))
-                .concat(Bytes.utf8(",\"write\":"))
-                .concat(Records.write(write))
-                .concat(Bytes.utf8("}"));
     }
 
     public static AuditRecord decode(Bytes stored) {

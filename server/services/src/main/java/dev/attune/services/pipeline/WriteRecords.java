@@ -110,9 +110,10 @@ public final class WriteRecords {
         for (int i = operations.size() - 1; i >= 0; i--) {
             if (!(operations.get(i) instanceof Operation.Put put) || !AUDIT_RECORDS.contains(put.key())) continue;
             List<Operation> all = new ArrayList<>(operations);
-            Bytes extended = AuditRecord.addWrite(put.value(), write);
+            AuditRecord record = AuditRecord.decode(put.value());
+            Bytes extended = record.withWrite(write).encode();
             if (extended.size() - put.value().size() > BYTES_MAX)
-                extended = AuditRecord.addWrite(put.value(), write.withoutFiles());
+                extended = record.withWrite(write.withoutFiles()).encode();
             all.set(i, Operation.Put.of(put.key(), extended));
             return all;
         }

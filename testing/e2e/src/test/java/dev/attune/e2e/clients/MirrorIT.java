@@ -44,6 +44,8 @@ final class MirrorIT {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         String[] words = {
+            "--timeout",
+            "120",
             "mirror",
             "copy",
             "http://" + centre.facades().get(0),

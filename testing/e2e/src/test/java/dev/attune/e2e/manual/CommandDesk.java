@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -38,7 +39,9 @@ final class CommandDesk {
     }
 
     private static void run(HttpExchange exchange) throws IOException {
-        List<String> arguments = decoded(exchange, "Arguments");
+        List<String> arguments = new ArrayList<>(decoded(exchange, "Arguments"));
+        // The default timeout of 10 seconds is too short for a new node on a busy machine.
+        if (!arguments.contains("--timeout")) arguments.addAll(0, List.of("--timeout", "120"));
         Map<String, String> variables = new HashMap<>();
         for (String each : decoded(exchange, "Variables")) {
             String[] parts = each.split("=", 2);

@@ -22,13 +22,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares what the programs of a released version get before and after their node is upgraded. */
+/**
+ * Compares what the programs of a released version get before and after their node is upgraded. It runs alone, because
+ * the released {@code attune env} fails if its JVM needs over five seconds to subscribe, and has no option to wait longer.
+ */
+@Tag("exclusive")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class UpgradeProgramsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -42,12 +42,18 @@ running() {
   find_master > /dev/null
 }
 
+# Until then, an old worker accepts connections, and could pass the health test. It may take hours to close the open ones.
+have_retired() {
+  ! ps -o args= -p "$(echo $1)" 2> /dev/null | grep -q 'worker process *$'
+}
+
 # "nginx -s reload" succeeds even if nginx keeps its old configuration, for example because a port is in use.
 reload() {
   master=$(find_master) || fail "nginx is not running"
   workers=$(pgrep -P "$master")
   kill -HUP "$master" || exit
   await has_new_child "$master" "$workers" || fail "nginx kept its old configuration; see its error log"
+  await have_retired "$workers" || true
 }
 
 healthy() {

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -50,7 +51,7 @@ public final class ApiClient {
     private long calls;
     private int endpoint;
     private String delivery = "";
-    private boolean unchecked;
+    private OptionalLong votes = OptionalLong.empty();
     private boolean retries = true;
 
     /** Creates a client for this connection. */
@@ -174,10 +175,7 @@ public final class ApiClient {
     private HttpResponse<InputStream> awaitInstances(ApiRequest request, HttpResponse<InputStream> response) {
         if (request.method().equals("GET")) return response;
         delivery = response.headers().firstValue("Attune-Delivery").orElse("");
-        unchecked = response.headers()
-                .firstValue("Attune-Votes")
-                .filter("0"::equals)
-                .isPresent();
+        votes = response.headers().firstValueAsLong("Attune-Votes");
         response.headers()
                 .firstValue("Attune-Rollout")
                 .ifPresent(rollout -> delivery = RunningWrite.await(this, rollout, messages));
@@ -189,10 +187,15 @@ public final class ApiClient {
         return Optional.of(delivery).filter(summary -> !summary.isEmpty());
     }
 
+    /** Returns how many instances accepted the last write; 0 if its response does not say. */
+    long countVotes() {
+        return votes.orElse(0);
+    }
+
     /** Works like {@link #delivery}, and also says if no instance was there to check a checked write. */
     public Optional<String> describeDelivery() {
         return delivery().or(() -> Optional.of("not checked: no voting instance is connected")
-                .filter(text -> unchecked));
+                .filter(text -> votes.equals(OptionalLong.of(0))));
     }
 
     private String nextRequestId() {

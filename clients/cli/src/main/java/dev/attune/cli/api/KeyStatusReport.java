@@ -17,21 +17,22 @@ import org.jspecify.annotations.Nullable;
 /** Reads and formats the effect that a write's keys have on the instances, in the same way for every command that writes. Not thread-safe. */
 public final class KeyStatusReport {
     private static final long REPORT_TIMEOUT_MILLIS = 2_000;
-    // After a vote, only the reports that are in flight are missing.
+    // For the instances that have missed a vote, and may be frozen.
     private static final long AFTER_VOTE_MILLIS = 500;
     private static final long PAUSE_MILLIS = 100;
     // Each file takes a query of all nodes.
     private static final int FILES_MAX = 20;
 
     private final ApiClient client;
-    private final long endNanos;
+    private final long startNanos = System.nanoTime();
+    private final long votes;
+    private final long timeoutMillis;
 
     /** Creates the report for the client's last write. */
     public KeyStatusReport(ApiClient client) {
         this.client = client;
-        this.endNanos = System.nanoTime()
-                + TimeUnit.MILLISECONDS.toNanos(
-                        client.delivery().isPresent() ? AFTER_VOTE_MILLIS : REPORT_TIMEOUT_MILLIS);
+        this.votes = client.countVotes();
+        this.timeoutMillis = client.delivery().isPresent() ? AFTER_VOTE_MILLIS : REPORT_TIMEOUT_MILLIS;
     }
 
     /** Returns how many instances applied a released change, and the statuses of its keys. */
@@ -91,8 +92,10 @@ public final class KeyStatusReport {
         while (true) {
             OutcomeResponse outcome = find(path, OutcomeResponse.class)
                     .orElseGet(() -> new OutcomeResponse(release, 0, 0, 0, List.of(), 0, List.of(), null, null));
-            int open = outcome.instances() - outcome.applied() - outcome.rejected();
-            if (open <= 0 || System.nanoTime() - endNanos >= 0) return outcome;
+            int reported = outcome.applied() + outcome.rejected();
+            long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            if (reported >= outcome.instances()
+                    || waitedMillis >= (reported < votes ? REPORT_TIMEOUT_MILLIS : timeoutMillis)) return outcome;
             Thread.sleep(PAUSE_MILLIS);
         }
     }

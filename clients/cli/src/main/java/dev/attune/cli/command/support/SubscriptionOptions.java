@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -119,12 +120,13 @@ public final class SubscriptionOptions {
 
     /** Subscribes without voting in rollouts. Fails if there is no configuration. */
     public Config observe(AttuneClient client) {
-        return require(client.observe(instance(HostIdentity.hostName()), files.toArray(String[]::new)));
+        return subscribe(() -> client.observe(instance(HostIdentity.hostName()), files.toArray(String[]::new)));
     }
 
     /** Like {@link #observe}, under a default id that no voting instance on this host has. */
     public Config watch(AttuneClient client) {
-        return require(client.observe(instance(HostIdentity.hostName() + ":watch"), files.toArray(String[]::new)));
+        return subscribe(
+                () -> client.observe(instance(HostIdentity.hostName() + ":watch"), files.toArray(String[]::new)));
     }
 
     /** Reserves the id under which this command votes. The caller closes the reservation. */
@@ -138,14 +140,18 @@ public final class SubscriptionOptions {
      * there is no configuration.
      */
     public Config supervise(AttuneClient client, HostIdentity.Reservation reserved, ConfigParticipant participant) {
-        Config config = client.supervise(instance(reserved.id()), participant, files.toArray(String[]::new));
+        return subscribe(() -> client.supervise(instance(reserved.id()), participant, files.toArray(String[]::new)));
+    }
+
+    private Config subscribe(Supplier<Config> start) {
+        Config config = start.get();
         if (config.source() == ConfigSource.NONE
                 && config.rejectedUpdate().isEmpty()
                 && config.failure().isEmpty()) {
-            // A slow node responds after the start timeout, and the participant may already be applying its snapshot.
+            // A slow node responds after the start timeout, and a participant may already be applying its snapshot.
             requireAnswer();
             config.close();
-            config = client.supervise(instance(reserved.id()), participant, files.toArray(String[]::new));
+            config = start.get();
         }
         return config.rejectedUpdate().isPresent() ? config : require(config);
     }

@@ -21,6 +21,11 @@ public record ReleaseEffect(ConfigUpdate before, ConfigUpdate after, boolean vot
         return after.files().isEmpty() && after.removed().isEmpty();
     }
 
+    boolean affects(String file) {
+        return after.removed().contains(file)
+                || after.files().stream().anyMatch(each -> each.file().equals(file));
+    }
+
     /** Returns whether the releases give a key of one of the {@link #after} files another value. */
     boolean changes(FileContent file, String key) {
         return !findValue(file, key)

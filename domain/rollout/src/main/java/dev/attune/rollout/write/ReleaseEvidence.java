@@ -8,11 +8,12 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame.FileState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public final class ReleaseEvidence {
     // An instance that never responds must not fill the memory.
     private static final int QUESTIONS_MAX = 64;
 
-    private final Function<String, Optional<FileState>> status;
+    private final Supplier<Collection<FileState>> status;
     private final Map<Long, Question> questions = new LinkedHashMap<>();
     // An instance that has reconnected can respond twice: also to the directive of its earlier connection.
     private final Map<Long, Answer> results = new LinkedHashMap<>();
@@ -37,8 +38,8 @@ public final class ReleaseEvidence {
     /** @param answer null until the instance has responded */
     private record Question(Directive directive, ReleaseEffect effect, @Nullable Answer answer) {}
 
-    /** @param status returns what the instance has last reported of a file */
-    public ReleaseEvidence(Function<String, Optional<FileState>> status) {
+    /** @param status returns what the instance has last reported of its files */
+    public ReleaseEvidence(Supplier<Collection<FileState>> status) {
         this.status = status;
     }
 
@@ -100,7 +101,7 @@ public final class ReleaseEvidence {
         return update.removed().isEmpty()
                 && update.files().stream()
                         .allMatch(file -> !hasImports(file)
-                                && status.apply(file.file())
+                                && findStatus(file.file())
                                         .filter(state -> state.release() == file.release())
                                         .isPresent());
     }
@@ -108,7 +109,7 @@ public final class ReleaseEvidence {
     private Answer judge(Directive directive, ReleaseEffect effect, Answer said) {
         List<KeyStatus> changed = new ArrayList<>();
         for (FileContent file : effect.after().files()) {
-            FileState state = status.apply(file.file())
+            FileState state = findStatus(file.file())
                     .filter(each -> hasImports(file) || each.release() == file.release())
                     .orElse(null);
             // A client without key statuses has only its response.
@@ -128,7 +129,7 @@ public final class ReleaseEvidence {
             changed.addAll(state.keys().changed());
         }
         for (String file : effect.after().removed()) {
-            Optional<FileState> kept = status.apply(file).filter(each -> !each.applied());
+            Optional<FileState> kept = findStatus(file).filter(each -> !each.applied());
             if (kept.isPresent())
                 return Answer.to(directive, Answer.Kind.FAILED, kept.get().reason());
         }
@@ -137,11 +138,21 @@ public final class ReleaseEvidence {
         return Answer.to(directive, Answer.Kind.APPLIED, Answer.describeInactive(changed));
     }
 
-    /** A veto names no key. In a file with imports, it may concern the write of another layer, so it does not overturn a vote. */
-    private static Answer judgeVeto(Directive directive, ReleaseEffect effect, FileContent file, String reason) {
-        return effect.voted() && (hasImports(file) || effect.merged())
-                ? Answer.abstain(directive, "it rejects " + file.file() + " or one of its imports: " + reason)
+    /** A veto names no key. If it may concern the write of another layer, key or file, it does not overturn a vote. */
+    private Answer judgeVeto(Directive directive, ReleaseEffect effect, FileContent file, String reason) {
+        boolean ambiguous = hasImports(file)
+                || effect.merged()
+                || status.get().stream()
+                        .anyMatch(each ->
+                                !each.applied() && each.reason().equals(reason) && !effect.affects(each.file()));
+        return effect.voted() && ambiguous
+                ? Answer.abstain(
+                        directive, "it rejects " + file.file() + " or another change that came with it: " + reason)
                 : Answer.to(directive, Answer.Kind.REJECTED, reason);
+    }
+
+    private Optional<FileState> findStatus(String file) {
+        return status.get().stream().filter(each -> each.file().equals(file)).findAny();
     }
 
     /** A file with imports has one status for the writes to all its layers, so the failed key shows whose failure it is. */

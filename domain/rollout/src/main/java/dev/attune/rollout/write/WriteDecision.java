@@ -31,14 +31,18 @@ public final class WriteDecision {
     // The nodes to ask, each with the applications whose instances are expected there.
     private final Map<String, Set<String>> expected = new TreeMap<>();
     private final Map<String, Long> firstVoteMillis = new TreeMap<>();
-    // The applications that were reconnecting at any time of the vote. The result names those that did not come back.
-    private final Set<String> missed = new TreeSet<>();
+    private final Set<String> seen;
     private Set<String> announced = Set.of();
     // Null until the write is published.
     private @Nullable Set<String> voted;
     private long openAtMillis;
 
-    public WriteDecision(WriteTimeouts timeouts, long nowMillis) {
+    /**
+     * @param seen collects the applications that were asked or reconnecting. All attempts of a write share it, so that the last one names
+     *     those that have become unreachable
+     */
+    public WriteDecision(WriteTimeouts timeouts, Set<String> seen, long nowMillis) {
+        this.seen = seen;
         this.timeouts = timeouts;
         this.startMillis = nowMillis;
     }
@@ -89,6 +93,8 @@ public final class WriteDecision {
     /** Returns the next step; empty while the write waits. */
     public Optional<WriteVerdict> decide(long nowMillis) {
         FleetTally tally = sum();
+        seen.addAll(tally.agreed().keySet());
+        seen.addAll(tally.listApplications(any -> true));
         Optional<String> objection = tally.findObjection();
         if (objection.isPresent())
             return conclude(voted == null ? Kind.REFUSE : Kind.ROLL_BACK, objection.get(), tally);
@@ -104,7 +110,7 @@ public final class WriteDecision {
 
         Set<String> silent = FleetRules.listUnvoted(votes, State::hasNotResponded);
         Set<String> reconnecting = listReconnecting(votes);
-        missed.addAll(reconnecting);
+        seen.addAll(reconnecting);
         boolean awaitsFirst = !silent.isEmpty() || (!reconnecting.isEmpty() && waited < FleetRules.RECONNECTION_MILLIS);
         boolean awaitsOthers = votes.listApplications(State.AWAITED::equals).stream()
                 .map(firstVoteMillis::get)
@@ -118,7 +124,7 @@ public final class WriteDecision {
                             + votes.describeSilence(silent::contains).orElseThrow()
                             + ". To publish without a vote, use --strategy immediate.",
                     votes);
-        return conclude(Kind.PUBLISH, describeUnchecked(votes, removePresent(missed, votes)), votes);
+        return conclude(Kind.PUBLISH, describeUnchecked(votes, removePresent(new TreeSet<>(seen), votes)), votes);
     }
 
     private static String describeUnchecked(FleetTally votes, Set<String> reconnecting) {

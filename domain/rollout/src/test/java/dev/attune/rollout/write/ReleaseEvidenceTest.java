@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +28,7 @@ final class ReleaseEvidenceTest {
     private static final Answer FAILED = Answer.to(COMMIT, Answer.Kind.FAILED, "size: broken");
 
     private final Map<String, FileState> status = new HashMap<>();
-    private final ReleaseEvidence evidence = new ReleaseEvidence(file -> Optional.ofNullable(status.get(file)));
+    private final ReleaseEvidence evidence = new ReleaseEvidence(status::values);
 
     @Test
     void directiveRightAfterItsUpdate_needsNoStatus() {

@@ -12,6 +12,7 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.record.InstanceRef;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ final class WriteDecisionTest {
     private static final String WAITS = "waits";
 
     private final NodeVotes<String> here = new NodeVotes<>();
+    private final Set<String> seen = new TreeSet<>();
     private WriteDecision decision = start(WriteTimeouts.of(VOTE_MILLIS, false, true));
 
     @Test
@@ -170,8 +172,19 @@ final class WriteDecisionTest {
         assertThat(decide(500)).isEqualTo("PUBLISH");
     }
 
-    private static WriteDecision start(WriteTimeouts timeouts) {
-        WriteDecision started = new WriteDecision(timeouts, 0);
+    @Test
+    void applicationThatIsGoneAtTheSecondAttempt_isNamed() {
+        ask(here, "billing/b");
+        say(here, "billing/b", ACCEPTED);
+        assertThat(decide(0)).isEqualTo("PUBLISH");
+
+        decision = start(WriteTimeouts.of(VOTE_MILLIS, false, true));
+        decision.tallied(WriteDecision.THIS_NODE, new NodeVotes<String>().toTally(Set.of()));
+        assertThat(decision.decide(0).orElseThrow().reason()).isEqualTo("no instance has checked the release");
+    }
+
+    private WriteDecision start(WriteTimeouts timeouts) {
+        WriteDecision started = new WriteDecision(timeouts, seen, 0);
         started.listed(new VoterRoster(Map.of(), Set.of()));
         return started;
     }

@@ -14,6 +14,7 @@ import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.CallerDeadline;
@@ -38,6 +39,7 @@ import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.LocalVoters;
 import dev.attune.services.votes.Poll;
 import dev.attune.services.votes.VotePeers;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,8 +140,13 @@ public final class CheckedDelivery implements InstanceDelivery {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         if (!order.isUrgent())
             waiting.claim(listFiles(order.plan()), done).ifPresent(earlier -> WriteTurns.awaitLocal(view, earlier));
-        try (Poll poll =
-                new Poll(local, peers, scope, proposal, plan.restarts().scope(), chooseTimeouts(order, plan))) {
+        try (Poll poll = new Poll(
+                local,
+                peers,
+                scope,
+                proposal,
+                plan.restarts().scope(),
+                now -> new WriteDecision(chooseTimeouts(order, plan), view.seenApplications(), now))) {
             return run.apply(new CheckedWrite(parts, view, order, plan, poll));
         } finally {
             done.complete(true);
@@ -169,7 +176,7 @@ public final class CheckedDelivery implements InstanceDelivery {
                     new InstanceScope(environment, ""),
                     proposal,
                     RestartScope.NONE,
-                    WriteTimeouts.DRY_RUN)) {
+                    now -> new WriteDecision(WriteTimeouts.DRY_RUN, new HashSet<>(), now))) {
                 FleetTally votes = poll.voteOnDryRun(revision).tally();
                 return new DryRunTally(votes, poll.listForecasts(), listUnchecked(proposal, votes)).toVote();
             }
@@ -207,6 +214,7 @@ public final class CheckedDelivery implements InstanceDelivery {
     /** The other nodes announce their instances in the store, so a write that nobody reads needs no query. */
     private boolean mayHaveVoters(StoreView view, InstanceScope scope) {
         return local.findPresence(scope) != VoterPresence.NONE
+                || !view.seenApplications().isEmpty()
                 || view.firstKey(InstanceSummary.range(scope)).isPresent();
     }
 

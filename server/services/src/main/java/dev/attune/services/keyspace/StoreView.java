@@ -9,8 +9,10 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,18 @@ public final class StoreView {
     private final KeyspaceClient store;
     private final ReadLevel firstLevel;
     private final long startNanos;
+    private final Set<String> seenApplications;
     private long revision;
     private boolean mayWait = true;
     private boolean writing;
     private long committed;
 
     StoreView(KeyspaceClient store, ReadLevel level, long startNanos) {
+        this(store, level, startNanos, new HashSet<>());
+    }
+
+    private StoreView(KeyspaceClient store, ReadLevel level, long startNanos, Set<String> seenApplications) {
+        this.seenApplications = seenApplications;
         this.startNanos = startNanos;
         this.store = store;
         this.firstLevel = level;
@@ -104,6 +112,11 @@ public final class StoreView {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 
+    /** Returns the set in which the votes of all attempts of the transaction collect their applications. */
+    public Set<String> seenApplications() {
+        return seenApplications;
+    }
+
     /** Returns the level for a read outside this view that must not be older than the view. */
     public ReadLevel level() {
         return revision == 0 ? firstLevel : ReadLevel.atLeast(revision);
@@ -129,7 +142,7 @@ public final class StoreView {
     }
 
     StoreView forNextAttempt() {
-        return new StoreView(store, ReadLevel.LINEARIZABLE, startNanos);
+        return new StoreView(store, ReadLevel.LINEARIZABLE, startNanos, seenApplications);
     }
 
     /** Writes and returns the new revision, or ends the attempt if a condition does not hold. The conditions must cover what the writes depend on. */

@@ -10,6 +10,7 @@ import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.services.subscribe.SubscriptionSink;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class VoterConnection {
     private final InstanceRegistry.Entry entry;
     private final PriorRejections prior;
-    private final ReleaseEvidence evidence = new ReleaseEvidence(this::findStatus);
+    private final ReleaseEvidence evidence = new ReleaseEvidence(this::listStatuses);
     private final SharedFailures shared = new SharedFailures();
     private SubscriptionService.@Nullable Subscription subscription;
     private volatile Voters.@Nullable Seat seat;
@@ -102,10 +103,11 @@ public final class VoterConnection {
                 .execute(task);
     }
 
-    private Optional<ClientFrame.FileState> findStatus(String file) {
-        return entry.status()
-                .map(status -> status.states().get(file))
-                .map(state -> new ClientFrame.FileState(
-                        file, state.release(), state.applied(), state.reason(), state.keys()));
+    private List<ClientFrame.FileState> listStatuses() {
+        List<ClientFrame.FileState> all = new ArrayList<>();
+        entry.status().ifPresent(status -> status.states()
+                .forEach((file, state) -> all.add(new ClientFrame.FileState(
+                        file, state.release(), state.applied(), state.reason(), state.keys()))));
+        return all;
     }
 }

@@ -6,7 +6,6 @@ import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.write.ForecastGroup;
 import dev.attune.rollout.write.NodeTally;
 import dev.attune.rollout.write.WriteDecision;
-import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.rollout.write.WriteVerdict;
 import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 
 /** Feeds the tallies of all nodes to the {@link WriteDecision} of one write. It keeps one request open to each node. Not thread-safe; blocks. */
 public final class Poll implements AutoCloseable {
@@ -39,20 +39,23 @@ public final class Poll implements AutoCloseable {
     private Step step = Step.PREPARE;
     private long revision;
 
-    /** @param restarts the instances that may respond that they need a restart */
+    /**
+     * @param restarts the instances that may respond that they need a restart
+     * @param decision creates the decision for a start time
+     */
     public Poll(
             LocalVoters local,
             VotePeers peers,
             InstanceScope scope,
             ProposedWrite proposal,
             RestartScope restarts,
-            WriteTimeouts timeouts) {
+            LongFunction<WriteDecision> decision) {
         this.local = local;
         this.peers = peers;
         this.scope = scope;
         this.proposal = proposal;
         this.restarts = restarts;
-        this.decision = new WriteDecision(timeouts, nowMillis());
+        this.decision = decision.apply(nowMillis());
     }
 
     /** Returns the number of the write, with which it must lock its files. */

@@ -40,12 +40,12 @@ final class SimPoll {
         }
     }
 
-    SimPoll(WriteWorld world, VotingNode node, SimFile.Release release) {
+    SimPoll(WriteWorld world, VotingNode node, SimFile.Release release, Set<String> seenApplications) {
         this.world = world;
         this.node = node;
         number = SimFile.FIRST_WRITE + world.nextNumber();
         proposal = new SimVoteRound.Proposal(release, world.log.revision());
-        decision = new WriteDecision(WriteTimeouts.of(VOTE_MILLIS, false, true), world.now());
+        decision = new WriteDecision(WriteTimeouts.of(VOTE_MILLIS, false, true), seenApplications, world.now());
     }
 
     long number() {

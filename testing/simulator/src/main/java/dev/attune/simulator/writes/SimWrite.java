@@ -18,6 +18,8 @@ import dev.attune.simulator.writes.SimFile.Head;
 import dev.attune.simulator.writes.SimFile.Release;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** One random write through one node, from its request to its final response. It carries out the verdicts of its {@link SimPoll}. */
 final class SimWrite {
@@ -33,6 +35,7 @@ final class SimWrite {
     private final Map<String, String> edit;
     private final boolean urgent;
     private final long startMillis;
+    private final Set<String> seenApplications = new TreeSet<>();
     private String unchecked = "";
     private boolean handedOver;
     private boolean ended;
@@ -80,7 +83,7 @@ final class SimWrite {
         Head head = world.log.head(file);
         if (head.lock() == 0) {
             Release release = world.log.planRelease(head.stable(), id, edit);
-            SimPoll poll = new SimPoll(world, node, release);
+            SimPoll poll = new SimPoll(world, node, release, seenApplications);
             poll.vote(vote -> world.after(world.drawDelay(), () -> commit(poll, head, release, vote)));
         } else if (world.now() - startMillis < TURN_MILLIS) {
             node.after(POLL_MILLIS, this::attempt);

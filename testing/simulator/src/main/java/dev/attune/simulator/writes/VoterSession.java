@@ -26,7 +26,7 @@ final class VoterSession {
     private final Consumer<Runnable> down;
     private final Consumer<Runnable> up;
     private final Map<String, ClientFrame.FileState> status = new HashMap<>();
-    private final ReleaseEvidence evidence = new ReleaseEvidence(file -> Optional.ofNullable(status.get(file)));
+    private final ReleaseEvidence evidence = new ReleaseEvidence(status::values);
     // 0 if the process had its values before this connection.
     private final long startRevision;
     private long lastLock;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("R13: what Attune says of a checked write is what the instances run")
@@ -22,6 +23,14 @@ final class WriteSimulationTest {
             assertThat(WriteSimulation.run(seed, WriteParts.real(), null).failure())
                     .as("seed %d", seed)
                     .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1798775226005289, a veto of two files", "1798775226007627, a voter is gone at the second attempt"})
+    void rareSituation_hasTrueOutcomes(long seed, String situation) {
+        assertThat(WriteSimulation.run(seed, WriteParts.real(), null).failure())
+                .as(situation)
+                .isNull();
     }
 
     @Test

@@ -14,12 +14,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The command itself, for some seconds on each engine.  What shows a violation stays under {@code target/campaign}.
+ * Runs the chaos test for some seconds on each engine, and saves the evidence of a violation in {@code target}. It saturates two cores,
+ * so beside other tests, a killed node can need minutes to start.
  */
+@Tag("exclusive")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs({Needs.ROOT, "unshare --mount --net true", "ip", "nft"})
 class CampaignIT {

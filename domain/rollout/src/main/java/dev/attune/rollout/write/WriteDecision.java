@@ -38,7 +38,7 @@ public final class WriteDecision {
     private long openAtMillis;
 
     /**
-     * @param seen collects the applications that were asked or reconnecting. All attempts of a write share it, so that the last one names
+     * @param seen collects the applications that were asked or announced. All attempts of a write share it, so that the last one names
      *     those that have become unreachable
      */
     public WriteDecision(WriteTimeouts timeouts, Set<String> seen, long nowMillis) {
@@ -50,6 +50,7 @@ public final class WriteDecision {
     /** Records the roster. Call it first, and again while the vote lasts: the instances of a node that has failed connect to the others. */
     public void listed(VoterRoster roster) {
         announced = roster.applications();
+        seen.addAll(roster.unreachable());
         expected.clear();
         expected.putAll(roster.nodes());
         expected.put(THIS_NODE, Set.of());

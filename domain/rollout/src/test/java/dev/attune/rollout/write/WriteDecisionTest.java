@@ -183,6 +183,14 @@ final class WriteDecisionTest {
         assertThat(decision.decide(0).orElseThrow().reason()).isEqualTo("no instance has checked the release");
     }
 
+    @Test
+    void applicationOfANodeWithoutALease_isNamedAtOnce_unlessItVotesElsewhere() {
+        decision.listed(new VoterRoster(Map.of(), Set.of(), Set.of("orders", "billing")));
+        ask(here, "orders/a");
+        say(here, "orders/a", ACCEPTED);
+        assertThat(decide(0)).isEqualTo("PUBLISH no instance of billing has checked the release");
+    }
+
     private WriteDecision start(WriteTimeouts timeouts) {
         WriteDecision started = new WriteDecision(timeouts, seen, 0);
         started.listed(new VoterRoster(Map.of(), Set.of()));

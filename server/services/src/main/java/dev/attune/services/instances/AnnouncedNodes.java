@@ -66,6 +66,7 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
             if (!replica && holdsLease(node)) nodes.put(node, new HashSet<>());
         });
         Set<String> applications = new HashSet<>();
+        Set<String> unreachable = new HashSet<>();
         for (KeyValue each : summaries) {
             if (Boolean.FALSE.equals(InstanceSummary.decode(each.value()).voting())) continue;
             String node = InstanceSummary.parseNode(each.key());
@@ -73,8 +74,9 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
             boolean serves = others.containsKey(node) && holdsLease(node);
             if (serves) nodes.computeIfAbsent(node, replica -> new HashSet<>()).add(application);
             if (serves || node.equals(self) || each.leaseId() != 0) applications.add(application);
+            else if (others.containsKey(node)) unreachable.add(application);
         }
-        return new VoterRoster(nodes, applications);
+        return new VoterRoster(nodes, applications, unreachable);
     }
 
     boolean holdsLease(String node) {

@@ -33,6 +33,7 @@ import dev.attune.server.login.LdapOptions;
 import dev.attune.server.login.ProviderOptions;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.AdminTokenRecovery;
+import dev.attune.server.membership.CatchUpGate;
 import dev.attune.server.membership.ClientGate;
 import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.membership.LeaderTasks;
@@ -223,7 +224,12 @@ public final class AttuneNode implements AutoCloseable {
                         ? secretKeys.missingKeys()
                         : List.of(),
                 streams::closeAll);
-        core.setClientRefusal(() -> awaitsKeys ? Optional.of(MemberHealth.Upkeep.CATCHING_UP) : gate.refusal());
+        CatchUpGate start = new CatchUpGate(core::hasCaughtUp, core.cluster());
+        core.setClientRefusal(() -> gate.refusal()
+                .or(() -> awaitsKeys || start.isClosed()
+                        ? Optional.of(MemberHealth.Upkeep.CATCHING_UP)
+                        : Optional.empty()));
+        core.threads().timer().scheduleWithFixedDelay(start::runRound, 1, 1, TimeUnit.SECONDS);
         core.threads().timer().scheduleWithFixedDelay(gate::runRound, 0, 1, TimeUnit.SECONDS);
         core.threads()
                 .watchdog()

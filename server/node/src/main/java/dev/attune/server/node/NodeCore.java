@@ -325,6 +325,10 @@ public final class NodeCore implements AutoCloseable {
                 .thenRun(() -> caughtUp = true);
     }
 
+    boolean hasCaughtUp() {
+        return caughtUp;
+    }
+
     SessionServices.Topology topology() {
         return new SessionServices.Topology(this::otherLeader, loads::get, replica::staleMillis);
     }

@@ -76,22 +76,34 @@ public final class ReleaseEvidence {
         boolean current = isReported(asked.effect.after())
                 && (answer.kind() != Answer.Kind.APPLIED
                         || judge(asked.directive, asked.effect, answer).kind() != Answer.Kind.FAILED);
-        return current ? settle(answer.rollout()) : Optional.empty();
+        return current ? conclude(answer.rollout(), true) : Optional.empty();
     }
 
     /** Returns the responses that have waited for the status which has just arrived. */
     public List<Answer> reported() {
         return List.copyOf(questions.keySet()).stream()
-                .flatMap(each -> settle(each).stream())
+                .flatMap(each -> conclude(each, true).stream())
                 .toList();
     }
 
-    /** Returns the waiting response to a directive of this rollout, according to the last status. */
+    /**
+     * Returns the waiting response to a directive of this rollout, if no status has followed it. If it is a failure that the last status
+     * does not show, the instance has frozen before it could send the next one, and the failure counts.
+     */
     public Optional<Answer> settle(long rollout) {
+        Question asked = questions.get(rollout);
+        boolean outdated = asked != null
+                && asked.answer != null
+                && asked.answer.kind() == Answer.Kind.FAILED
+                && status.get().stream().allMatch(FileState::applied);
+        return conclude(rollout, !outdated);
+    }
+
+    private Optional<Answer> conclude(long rollout, boolean byStatus) {
         Question asked = questions.get(rollout);
         if (asked == null || asked.answer == null) return Optional.empty();
         questions.remove(rollout);
-        Answer result = judge(asked.directive, asked.effect, asked.answer);
+        Answer result = byStatus ? judge(asked.directive, asked.effect, asked.answer) : asked.answer;
         putBounded(results, rollout, result);
         return Optional.of(result);
     }

@@ -108,6 +108,14 @@ final class ReleaseEvidenceTest {
     }
 
     @Test
+    void failureThatNoStatusFollows_counts() {
+        ask(2);
+        report(1, List.of(), List.of());
+        assertThat(evidence.answered(FAILED)).isEmpty();
+        assertThat(evidence.settle(7)).contains(FAILED);
+    }
+
+    @Test
     void failedDeletion_isAFailure() {
         evidence.asked(
                 COMMIT,

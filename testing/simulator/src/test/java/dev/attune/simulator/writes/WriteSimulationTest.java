@@ -26,7 +26,11 @@ final class WriteSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1798775226005289, a veto of two files", "1798775226007627, a voter is gone at the second attempt"})
+    @CsvSource({
+        "1798775226005289, a veto of two files",
+        "1798775226007627, a voter is gone at the second attempt",
+        "1798809211172677, a freeze between a failure and its status"
+    })
     void rareSituation_hasTrueOutcomes(long seed, String situation) {
         assertThat(WriteSimulation.run(seed, WriteParts.real(), null).failure())
                 .as(situation)

@@ -121,21 +121,25 @@ public final class ReleaseEvidence {
     private Answer judge(Directive directive, ReleaseEffect effect, Answer said) {
         List<KeyStatus> changed = new ArrayList<>();
         for (FileContent file : effect.after().files()) {
-            FileState state = findStatus(file.file())
-                    .filter(each -> hasImports(file) || each.release() == file.release())
-                    .orElse(null);
+            FileState state = findStatus(file.file()).orElse(null);
+
             // A client without key statuses has only its response.
             if (state == null || state.keys() == null) return said;
+            // A write of other keys can be merged into the release before the status is sent. A failed key stays in it.
+            if (!hasImports(file) && state.release() != file.release()) {
+                boolean includesRelease = effect.merged() || state.release() > file.release();
+                return state.keys().all().stream()
+                        .filter(each -> includesRelease && hasFailed(each) && effect.changes(file, each.key()))
+                        .findFirst()
+                        .map(each -> toFailure(directive, each))
+                        .orElse(said);
+            }
             Optional<KeyStatus> failure = findFailure(effect, file, state.keys());
             if (failure.isPresent()
                     && hasImports(file)
                     && failure.get().detail().startsWith(KeyStatus.HELD_BACK))
                 return judgeVeto(directive, effect, file, failure.get().detail());
-            if (failure.isPresent())
-                return Answer.to(
-                        directive,
-                        Answer.Kind.FAILED,
-                        failure.get().key() + ": " + failure.get().detail());
+            if (failure.isPresent()) return toFailure(directive, failure.get());
             if (!state.applied() && state.keys().changed().stream().noneMatch(ReleaseEvidence::hasFailed))
                 return judgeVeto(directive, effect, file, state.reason());
             changed.addAll(state.keys().changed());
@@ -179,6 +183,10 @@ public final class ReleaseEvidence {
                     || (!ofOtherLayer && keys.changed().contains(each))) return Optional.of(each);
         }
         return Optional.empty();
+    }
+
+    private static Answer toFailure(Directive directive, KeyStatus key) {
+        return Answer.to(directive, Answer.Kind.FAILED, key.key() + ": " + key.detail());
     }
 
     private static boolean hasFailed(KeyStatus key) {

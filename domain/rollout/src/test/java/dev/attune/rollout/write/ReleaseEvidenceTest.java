@@ -115,6 +115,16 @@ final class ReleaseEvidenceTest {
         assertThat(evidence.settle(7)).contains(FAILED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"size, FAILED", "other, APPLIED"})
+    void writeThatIsMergedBeforeTheStatus_neitherHidesAFailureNorAddsOne(String failed, Answer.Kind expected) {
+        ask(1);
+        assertThat(evidence.answered(APPLIED)).isEmpty();
+        if (failed.equals("size")) report(4, List.of(), fail(failed));
+        else report(4, fail(failed), List.of());
+        assertThat(evidence.reported()).extracting(Answer::kind).containsExactly(expected);
+    }
+
     @Test
     void failedDeletion_isAFailure() {
         evidence.asked(

@@ -8,8 +8,8 @@ import java.util.Set;
  *
  * @param nodes the other nodes to ask, each with the applications that it has announced
  * @param applications the announced applications, also those of this node, of its process before a restart, and of a node that has just
- *     stopped. One of them without a connected voter is reconnecting
- * @param unreachable the applications that nodes have announced which have lost their leases. They are not waited for
+ *     stopped or was removed. One of them without a connected voter is reconnecting
+ * @param unreachable the applications of members that have lost their leases. They are not waited for
  */
 public record VoterRoster(Map<String, Set<String>> nodes, Set<String> applications, Set<String> unreachable) {
     public VoterRoster(Map<String, Set<String>> nodes, Set<String> applications) {

@@ -73,7 +73,7 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
             String application = InstanceScope.parse(each.key()).application();
             boolean serves = others.containsKey(node) && holdsLease(node);
             if (serves) nodes.computeIfAbsent(node, replica -> new HashSet<>()).add(application);
-            if (serves || node.equals(self) || each.leaseId() != 0) applications.add(application);
+            if (holdsLease(node) || node.equals(self) || each.leaseId() != 0) applications.add(application);
             else if (others.containsKey(node)) unreachable.add(application);
         }
         return new VoterRoster(nodes, applications, unreachable);

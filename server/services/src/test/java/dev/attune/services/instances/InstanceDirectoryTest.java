@@ -255,6 +255,26 @@ final class InstanceDirectoryTest {
     }
 
     @Test
+    void votersOfARemovedNode_areExpectedElsewhere_untilItsLeaseExpires() {
+        presence = VoterPresence.CONNECTED;
+        second.connect("b", 1);
+        advance(1);
+        nodes.remove("n2");
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of("orders")));
+        expireLease("n2");
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of()));
+    }
+
+    @Test
+    void votersOfAMemberWithoutALease_areUnreachable() {
+        presence = VoterPresence.CONNECTED;
+        second.connect("b", 1);
+        advance(1);
+        expireLease("n2");
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of(), Set.of("orders")));
+    }
+
+    @Test
     void instancesThatDoNotVote_areNotExpected() {
         second.connect("b", 1);
         advance(1);

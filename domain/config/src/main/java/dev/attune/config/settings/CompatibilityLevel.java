@@ -8,11 +8,11 @@ import java.util.Locale;
 /**
  * The version of Attune whose defaults a cluster uses. A new cluster has the newest level. An upgraded cluster keeps its
  * level until an administrator raises it. Level 0 is the versions up to 26f2b12, level 1 is 7b562636, level 2 is 1cd661d2,
- * and level 3 is 0b4cc7c4.
+ * level 3 is 0b4cc7c4, and level 4 is ecddaee0.
  */
 public record CompatibilityLevel(int number) {
     /** The level of this version. */
-    public static final CompatibilityLevel NEWEST = new CompatibilityLevel(4);
+    public static final CompatibilityLevel NEWEST = new CompatibilityLevel(5);
 
     /** Everything that depends on the level. Code asks {@link #enables}, and never compares numbers. */
     public enum Behavior {
@@ -95,6 +95,9 @@ public record CompatibilityLevel(int number) {
         TUNING_CONTINUES(
                 4,
                 "A deployed value of a tuned key does not suspend its policy, and a lowered limit returns when its metrics stop."),
+        ROLLBACKS_STOP_ROLLOUTS(
+                5, "Every rollback to a release or a time stops the rollouts of its files that began later."),
+        OLDER_COMMITS_REFUSED(5, "apply refuses a commit that is older than the one that was last applied."),
         ;
 
         private final int since;

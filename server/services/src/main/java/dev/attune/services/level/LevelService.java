@@ -82,7 +82,8 @@ public final class LevelService {
                 switch (level) {
                     case 0, 1, 2 -> ClusterFeature.COMPATIBILITY_LEVEL;
                     case 3 -> ClusterFeature.THIRD_LEVEL;
-                    default -> ClusterFeature.FOURTH_LEVEL;
+                    case 4 -> ClusterFeature.FOURTH_LEVEL;
+                    default -> ClusterFeature.FIFTH_LEVEL;
                 });
 
         List<Operation> writes = new ArrayList<>();

@@ -27,7 +27,8 @@ public record RollbackPlan(
             List<DiffResponse.Key> keys,
             @JsonPropertyDescription("The changed lines, if no key changes.") List<DiffResponse.Line> lines,
             @JsonPropertyDescription("The number of further keys or lines.") int omitted,
-            @JsonPropertyDescription("The other applications that import the file.") List<String> importers) {}
+            @JsonPropertyDescription("The other applications that import the file.") List<String> importers,
+            @JsonPropertyDescription("The keys whose emergency values it undoes; absent for none.") @Nullable List<String> emergencies) {}
 
     /** Something that has changed since that time, and stays. */
     public record Kept(

@@ -3,6 +3,7 @@ package dev.attune.config.release;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -160,6 +161,7 @@ public final class FilePlanner {
      * Writes {@code text} as a release that only the instances of a canary (gray) rule get. A rule of the same name is
      * replaced, and keeps its salt and by default its position.
      *
+     * @param keys the keys that the rule overrides; null if it does not follow its file
      * @throws AttuneException {@code NOT_FOUND} if there is no such file, otherwise as for publishing
      */
     public FilePlan gray(
@@ -167,6 +169,7 @@ public final class FilePlanner {
             Optional<Pointer> present,
             Content text,
             GrayDraft rule,
+            @Nullable KeySet keys,
             TxnAttachments bound,
             ReleaseMetadata metadata) {
         checkBase(file, present, metadata);
@@ -189,7 +192,8 @@ public final class FilePlanner {
                                                         bound.fixed(),
                                                         true,
                                                         text.declaredFormat(),
-                                                        metadata.has(Exemption.EMERGENCY))
+                                                        metadata.has(Exemption.EMERGENCY),
+                                                        new LayerFacts(keys, 0, 0))
                                                 .encode()),
                                 Operation.Put.of(FileKeys.pointer(file), moved.encode()))),
                 release,
@@ -406,7 +410,8 @@ public final class FilePlanner {
                         bound.fixed(),
                         false,
                         hashed.declaredFormat(),
-                        metadata.has(Exemption.EMERGENCY))
+                        metadata.has(Exemption.EMERGENCY),
+                        LayerFacts.NONE)
                 .encode();
         List<Operation> puts = List.of(
                 Operation.Put.of(FileKeys.release(file, number), record),

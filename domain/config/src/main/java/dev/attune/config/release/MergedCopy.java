@@ -1,46 +1,62 @@
 package dev.attune.config.release;
 
-import dev.attune.config.record.Excerpts;
+import dev.attune.config.layers.KeySet;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A version of a file, such as that of a rollout or a canary rule, with the keys of a later write.
  *
- * @param source the release of that version
+ * @param stored the release of that version
  * @param checked the references of the content, and the conditions under which it is valid
- * @param followsParent whether it has all changes of the write. Otherwise it keeps its parent, so releasing it to all needs force
+ * @param ruleKeys the keys of its canary rule; null for none
+ * @param followsParent false if it overrides a value that the write declares. It then keeps its parent, which shows what its release would undo
  */
-public record MergedCopy(Release source, boolean followsParent, FilePlanner.Content content, TxnAttachments checked) {
-    private static final Pattern NOTE = Pattern.compile(" ?\\(merged with release (\\d{1,18})\\)$");
-
+public record MergedCopy(
+        StoredRelease stored,
+        @Nullable KeySet ruleKeys,
+        boolean followsParent,
+        FilePlanner.Content content,
+        TxnAttachments checked) {
     /** Returns the release that a copy was merged with; 0 if this is no copy. */
     public static long findWrite(StoredRelease stored) {
-        Matcher note = NOTE.matcher(stored.release().message());
-        return stored.gray() && note.find() ? Long.parseLong(note.group(1)) : 0;
+        return stored.mergedWith();
+    }
+
+    /** Returns whether the copy differs from its source in its parent, its content or its stored keys. */
+    public boolean isNeeded() {
+        return followsParent
+                || !content.bytes().equals(source().text())
+                || stored.layer().ruleKeys() == null;
+    }
+
+    Release source() {
+        return stored.release();
     }
 
     /** Returns the release to store. It keeps the author and message of its source. */
     StoredRelease toRelease(RolloutLock write, Pointer origin, long timeMillis) {
-        String message =
-                Excerpts.truncate(NOTE.matcher(source.message()).replaceFirst(""), Release.MESSAGE_LENGTH_MAX / 2);
+        Release source = source();
+        LayerFacts facts =
+                new LayerFacts(ruleKeys, write.release(), stored.mergedWith() == 0 ? source.number() : stored.copyOf());
         Release release = new Release(
                 write.apply(source.number()),
                 source.kind(),
                 source.author(),
-                (message + " (merged with release " + write.release() + ")").strip(),
+                facts.annotate(source.message()),
                 timeMillis,
                 0,
                 findParent(write, origin),
                 content.sha256(),
                 Digests.md5(content.bytes()),
                 content.bytes());
-        return new StoredRelease(release, checked.bindings().values(), false, true, content.declaredFormat(), false);
+        return new StoredRelease(
+                release, checked.bindings().values(), false, true, content.declaredFormat(), false, facts);
     }
 
     private long findParent(RolloutLock write, Pointer origin) {
+        Release source = source();
         RolloutLock rollout = origin.hold();
         if (rollout != null && source.number() == rollout.former()) return source.number();
         if (rollout != null && source.number() == rollout.release()) return write.release();

@@ -3,6 +3,7 @@ package dev.attune.config.release;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.resolve.References;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -40,13 +42,15 @@ public record StoredRelease(
         boolean fixed,
         boolean gray,
         @Nullable Format declaredFormat,
-        boolean emergency) {
+        boolean emergency,
+        LayerFacts layer) {
     // These flags follow the bindings, where readers of the first format ignore them.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
     private static final int FORMAT_FOLLOWS = 4;
-    // Earlier versions ignore this mark.
+    // Earlier versions ignore these marks.
     private static final int EMERGENCY = 8;
+    private static final int LAYER_FOLLOWS = 16;
 
     public StoredRelease {
         bindings = Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
@@ -59,7 +63,7 @@ public record StoredRelease(
 
     /** Creates a release in the format that its suffix selects. */
     public StoredRelease(Release release, Map<String, String> bindings, boolean fixed, boolean gray) {
-        this(release, bindings, fixed, gray, null, false);
+        this(release, bindings, fixed, gray, null, false, LayerFacts.NONE);
     }
 
     /** Returns a copy with another content, for a rollback that keeps some current values. */
@@ -76,7 +80,22 @@ public record StoredRelease(
                 Digests.sha256(text),
                 Digests.md5(text),
                 text);
-        return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency);
+        return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency, layer);
+    }
+
+    /** Returns a copy whose references have other values. */
+    public StoredRelease withBindings(Map<String, String> values) {
+        return new StoredRelease(release, values, fixed, gray, declaredFormat, emergency, layer);
+    }
+
+    /** Returns the release of the write for which this copy was made; 0 if it is no copy. */
+    public long mergedWith() {
+        return layer.mergedWith();
+    }
+
+    /** See {@link LayerFacts#copyOf}. */
+    public long copyOf() {
+        return layer.copyOf();
     }
 
     /** Returns the format of this release of the file. */
@@ -87,6 +106,15 @@ public record StoredRelease(
     /** Parses the content, as {@link Document#stored} does. */
     public Document parse(String file, ParseLimits limits) {
         return Document.stored(file, formatOf(file), release.text(), limits);
+    }
+
+    /** Parses the content; empty if only the rules of an earlier version allowed it. */
+    public Optional<Document> tryParsing(String file, ParseLimits limits) {
+        try {
+            return Optional.of(parse(file, limits));
+        } catch (InvalidDocumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the keys; none if the content has none or is not valid under the present rules. */
@@ -119,13 +147,15 @@ public record StoredRelease(
         int marks = (fixed ? 0 : PLACEHOLDERS_LEFT)
                 | (gray ? GRAY : 0)
                 | (declaredFormat == null ? 0 : FORMAT_FOLLOWS)
-                | (emergency ? EMERGENCY : 0);
+                | (emergency ? EMERGENCY : 0)
+                | (gray ? LAYER_FOLLOWS : 0);
         if (!bindings.isEmpty() || marks != 0) {
             out.varint(bindings.size());
             bindings.forEach((name, value) -> out.text(name).text(value));
         }
         if (marks != 0) out.byteValue(marks);
         if (declaredFormat != null) out.text(declaredFormat.word());
+        if (gray) layer.write(out);
         return out.toBytes();
     }
 
@@ -142,6 +172,12 @@ public record StoredRelease(
                 (marks & PLACEHOLDERS_LEFT) == 0,
                 (marks & GRAY) != 0,
                 (marks & FORMAT_FOLLOWS) == 0 ? null : Format.parse(in.text()),
-                (marks & EMERGENCY) != 0);
+                (marks & EMERGENCY) != 0,
+                readLayer(in, marks, release));
+    }
+
+    private static LayerFacts readLayer(Decoder in, int marks, Release release) {
+        if ((marks & LAYER_FOLLOWS) != 0) return LayerFacts.read(in);
+        return (marks & GRAY) != 0 ? LayerFacts.fromMessage(release.message()) : LayerFacts.NONE;
     }
 }

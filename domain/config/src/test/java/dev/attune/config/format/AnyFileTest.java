@@ -8,6 +8,7 @@ import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.LayerFacts;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.config.settings.FileSettings;
@@ -123,7 +124,7 @@ a.xml | <!DOCTYPE c SYSTEM "missing.dtd"><c a="&e;"/>
         String settings =
                 "{\"environmentKeys\":[\"db.*\"],\"format\":\"yaml\",\"owner\":\"\",\"schema\":\"\",\"shared\":false,\"tags\":[]}";
 
-        assertThat(new StoredRelease(release, Map.of(), false, false, Format.TEXT, false)
+        assertThat(new StoredRelease(release, Map.of(), false, false, Format.TEXT, false, LayerFacts.NONE)
                         .encode()
                         .toUtf8())
                 .endsWith("x\0\5\4text");

@@ -107,7 +107,13 @@ final class HeldPointerTest {
                         FILE, present, new FilePlanner.Content(document(NEXT)), TxnAttachments.NOTHING, DRAFT.by(8)),
                 () -> planner.delete(FILE, present, TxnAttachments.NOTHING, DRAFT),
                 () -> planner.gray(
-                        FILE, present, new FilePlanner.Content(document(NEXT)), rule, TxnAttachments.NOTHING, DRAFT));
+                        FILE,
+                        present,
+                        new FilePlanner.Content(document(NEXT)),
+                        rule,
+                        null,
+                        TxnAttachments.NOTHING,
+                        DRAFT));
         for (Runnable each : writes) {
             AttuneException refused = catchThrowableOfType(AttuneException.class, each::run);
             assertThat(refused.code()).isEqualTo(ErrorCode.FAILED_PRECONDITION);

@@ -2,10 +2,10 @@ package dev.attune.config.release;
 
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
-import dev.attune.config.edit.KeyMerge;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.layers.KeySet;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Interleaves rollouts and checked writes of one file that has a canary rule. It uses the real pointer, planner and key merge. After each
@@ -80,6 +79,7 @@ final class MergeSimulation {
                 Optional.of(pointer),
                 toContent(Bytes.utf8("a=0\nb=0\nc=canary\n")),
                 rule,
+                KeySet.of(List.of(KeyEdit.set("c", "canary"))),
                 TxnAttachments.NOTHING,
                 METADATA));
         for (int step = 1; step <= STEPS; step++) {
@@ -100,18 +100,19 @@ final class MergeSimulation {
         Document next = KeyEdits.apply(
                 bug == Bug.EDIT_OF_THE_CANARY ? parse(canary) : base,
                 KeyEdit.set(change.key, Long.toString(change.number)));
-        Set<Long> sides = new TreeSet<>();
-        origin.locks().forEach(each -> sides.addAll(List.of(each.former(), each.release())));
-        if (sides.stream().anyMatch(each -> KeyMerge.overlaps(base, next, List.of(), parse(each)))) return;
-        Set<Long> versions = origin.served();
-        versions.remove(origin.stable());
-        if (bug == Bug.ROLLOUT_NOT_COPIED) versions.removeAll(sides);
-        if (bug == Bug.CANARY_NOT_COPIED) versions.remove(canary);
+        FileLayers layers = new FileLayers(FILE, origin, this::find, ParseLimits.DEFAULT);
+        Optional<FileLayers.Version> rollout = layers.findRollout();
+        if (rollout.isPresent() && rollout.get().keys().overlaps(layers.findChangedKeys(next))) return;
+        List<FileLayers.Version> versions =
+                new ArrayList<>(layers.listVersions(origin.gray().get(0)));
+        if (bug == Bug.CANARY_NOT_COPIED) versions.remove(0);
+        if (bug != Bug.ROLLOUT_NOT_COPIED) rollout.ifPresent(version -> versions.add(0, version));
         List<MergedCopy> copies = versions.stream()
                 .map(each -> new MergedCopy(
-                        find(each).release(),
+                        find(each.release()),
+                        each.ruleKeys(),
                         true,
-                        toContent(KeyMerge.carry(base, next, parse(each)).orElseThrow()),
+                        new FilePlanner.Content(layers.carry(each, next).orElseThrow()),
                         TxnAttachments.NOTHING))
                 .toList();
         FilePlan own = PLANNER.publish(

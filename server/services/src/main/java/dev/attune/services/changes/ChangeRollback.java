@@ -4,8 +4,6 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
-import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
@@ -28,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Releases the rollback of several files as a new change. The instances vote on it as on any write. */
@@ -55,7 +54,7 @@ public final class ChangeRollback {
         held.flow().requireReleased(held.change());
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
-        List<FileEdit> items = pipeline.rebase(reverse(environment, held.change()));
+        List<FileEdit> items = reverse(environment, held.change());
         Batch batch = new Batch(
                 items,
                 new ReleaseMetadata(who, why, audit.millis(), ReleaseMetadata.ANY_BASE).asRollback(),
@@ -79,15 +78,12 @@ public final class ChangeRollback {
         String environment = items.get(0).file().environment();
         String who = batch.metadata().author();
         String why = batch.metadata().message();
-        PreparedWrite prepared;
-        try {
-            prepared = pipeline.prepareDelivery(view, batch, strategy, undoId);
-        } catch (AttuneException e) {
-            if (e.code() == ErrorCode.CONFLICT && undone != null) items.forEach(item -> requireUnmodified(view, item));
-            throw e;
-        }
+        PreparedWrite prepared = pipeline.prepareDelivery(view, batch, strategy, undoId);
         Optional<String> warning = prepared.plan().describeRollback();
-        List<ChangeEdit> edits = items.stream().map(ChangeRollback::toEdit).toList();
+        List<ChangeEdit> edits = IntStream.range(0, items.size())
+                .mapToObj(i ->
+                        toEdit(items.get(i), prepared.writes().moves().get(i).before()))
+                .toList();
         Change pending = new Change(
                 undoId,
                 ChangeState.RELEASING,
@@ -118,20 +114,6 @@ public final class ChangeRollback {
         return new Result(ChangeReleases.toResult(undo, pipeline.effects().addTo(status, prepared)), warning);
     }
 
-    private static void requireUnmodified(StoreView view, FileEdit item) {
-        Coordinate file = item.file();
-        long current = view.get(FileKeys.pointer(file))
-                .map(Pointer::decode)
-                .map(Pointer::stable)
-                .orElse(0L);
-        if (current != item.base())
-            throw new AttuneException(
-                    ErrorCode.CONFLICT,
-                    "Nothing was rolled back, because " + file
-                            + " has been modified since this change. Check its history, and"
-                            + " if it still needs a rollback, run: attune rollback " + file + " RELEASE");
-    }
-
     /** If its rollout is rolled back, the change can be released again, which needs its contents. */
     private List<Operation> storeTexts(StoreView view, String environment, String id, Batch batch) {
         List<Operation> writes = new ArrayList<>();
@@ -153,22 +135,19 @@ public final class ChangeRollback {
                         ErrorCode.FAILED_PRECONDITION,
                         "This change has set a canary rule. To undo it, run: attune canary drop " + file + " "
                                 + edit.canary().name());
-            items.add(
-                    result.before() == 0
-                            ? new FileEdit.Delete(file, result.after(), false)
-                            : new FileEdit.RollBack(file, result.after(), result.before()));
+            items.add(FileEdit.undo(file, result.before(), result.after()));
         }
         return items;
     }
 
-    static ChangeEdit toEdit(FileEdit item) {
+    static ChangeEdit toEdit(FileEdit item, long base) {
         Coordinate file = item.file();
         return new ChangeEdit(
                 file.application(),
                 file.cluster(),
                 file.file(),
                 item instanceof FileEdit.Delete,
-                item.base(),
+                base,
                 null,
                 null,
                 true);

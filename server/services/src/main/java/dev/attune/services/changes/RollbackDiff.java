@@ -1,5 +1,6 @@
 package dev.attune.services.changes;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.changes.RollbackPlan;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.files.FileLocation;
@@ -56,7 +57,7 @@ final class RollbackDiff {
         }
     }
 
-    void add(Coordinate file, Side now, Side then, List<String> importers) {
+    void add(Coordinate file, Side now, Side then, List<String> importers, List<String> emergencies) {
         List<KeyDiff.Entry> keys = KeyDiff.between(now.readValues(file.file()), then.readValues(file.file()));
         List<LineDiff.Line> lines = !keys.isEmpty()
                 ? List.of()
@@ -86,7 +87,8 @@ final class RollbackDiff {
                                 show(each.text())))
                         .toList(),
                 all - shown,
-                importers));
+                importers,
+                ApiValues.emptyToNull(emergencies)));
     }
 
     private static String show(String text) {

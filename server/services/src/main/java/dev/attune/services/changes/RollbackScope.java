@@ -6,8 +6,14 @@ package dev.attune.services.changes;
  * @param application empty for the whole environment
  * @param timeMillis epoch milliseconds; what became current at or after this time is undone
  * @param shared whether to include files that applications outside the scope read
- * @param secrets whether to restore secrets that were rotated
  * @param deleteNew whether to delete files that did not exist
  */
 public record RollbackScope(
-        String environment, String application, long timeMillis, boolean shared, boolean secrets, boolean deleteNew) {}
+        String environment, String application, long timeMillis, boolean shared, Secrets secrets, boolean deleteNew) {
+    /** What becomes of the secrets that have changed since. */
+    public enum Secrets {
+        RESTORE_ALL,
+        KEEP_ROTATED,
+        KEEP_ALL
+    }
+}

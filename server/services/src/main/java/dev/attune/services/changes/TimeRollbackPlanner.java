@@ -10,6 +10,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -21,8 +22,11 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.PastReleases;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.UndoneEmergencies;
 import dev.attune.services.pipeline.WritePipeline;
-import dev.attune.services.secrets.RotatedSecrets;
+import dev.attune.services.undo.KeptSecrets;
+import dev.attune.services.undo.LaterRollouts;
+import dev.attune.services.undo.RollbackIntent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,6 +47,8 @@ final class TimeRollbackPlanner {
     private final Map<FileEdit, Bytes> edits = new LinkedHashMap<>();
     private final List<RollbackPlan.Kept> kept = new ArrayList<>();
     private final RollbackDiff diff = new RollbackDiff();
+    private final KeptSecrets secrets = new KeptSecrets();
+    private final UndoneEmergencies emergencies;
     private long bytes;
 
     /** @param edits the edits with the contents that they lead to */
@@ -60,6 +66,7 @@ final class TimeRollbackPlanner {
         this.caller = caller;
         this.scope = scope;
         this.metadata = metadata;
+        this.emergencies = new UndoneEmergencies(store, scope.environment(), view.level());
         this.graph = new ImportGraph(view, scope.environment());
         this.history = new PastReleases(store, pipeline.rolloutIndex(), view, scope.timeMillis());
     }
@@ -71,7 +78,7 @@ final class TimeRollbackPlanner {
             if (pointer.timeMillis() < scope.timeMillis()) return;
             notePartialReleases(file, pointer);
             PastReleases.Found then = findPast(file, pointer);
-            if (then.release() == pointer.stable()) return;
+            if (then.release() == pointer.stable() && (pointer.isDeleted() || pointer.hold() == null)) return;
             if (then.release() == 0 && !scope.deleteNew()) keep(file, "new", List.of());
             else changed.add(FileSnapshot.read(view, cache, file));
             if (changed.size() > Change.FILES_MAX) throw refuseAsTooLarge();
@@ -80,6 +87,8 @@ final class TimeRollbackPlanner {
                 .findApplications(changed.stream()
                         .filter(each -> each.settings().shared())
                         .toList());
+        for (FileSnapshot each : changed)
+            secrets.add(each, findPast(each.file(), each.pointer().orElseThrow()));
         for (FileSnapshot each : changed) planFile(each, importers.getOrDefault(each.file(), List.of()));
         return new Planned(edits, diff, kept);
     }
@@ -133,13 +142,27 @@ final class TimeRollbackPlanner {
             keep(file, "shared", visible);
             return;
         }
+        RollbackIntent.ToTime intent = new RollbackIntent.ToTime(
+                scope.timeMillis(),
+                found.release() == 0 || scope.secrets() == RollbackScope.Secrets.RESTORE_ALL
+                        ? Map.of()
+                        : secrets.select(snapshot, found.release(), scope.secrets() == RollbackScope.Secrets.KEEP_ALL));
         FileEdit edit = found.release() == 0
                 ? new FileEdit.Delete(file, snapshot.current(), false)
-                : new FileEdit.RollBack(file, snapshot.current(), found.release(), !scope.secrets());
+                : new FileEdit.RollBack(file, snapshot.current(), found.release(), intent);
         RollbackDiff.Side now = readCurrent(snapshot);
-        RollbackDiff.Side then =
-                edit instanceof FileEdit.RollBack back ? readTarget(snapshot, back) : RollbackDiff.Side.ABSENT;
-        if (now.hasSameValues(then)) return;
+        RollbackDiff.Side then = edit instanceof FileEdit.RollBack back
+                ? readTarget(snapshot, back, intent.keptSecrets())
+                : RollbackDiff.Side.ABSENT;
+        if (now.hasSameValues(then)) {
+            if (!stopsRollout(snapshot, intent)) return;
+            edit = new FileEdit.RollBack(
+                    file,
+                    snapshot.current(),
+                    snapshot.current(),
+                    new RollbackIntent.ToTime(scope.timeMillis(), Map.of()));
+            then = now;
+        }
         if (excluded) keep(file, "shared", visible);
         else if (found.certainty() == PastReleases.Certainty.MAYBE_DELETED)
             keep(file, "recreated", List.of(Long.toString(found.release())));
@@ -147,8 +170,13 @@ final class TimeRollbackPlanner {
             bytes += then.content().size();
             if (bytes > Change.BYTES_MAX) throw refuseAsTooLarge();
             edits.put(edit, then.content());
-            diff.add(file, now, then, visible);
+            diff.add(file, now, then, visible, emergencies.listKeys(snapshot, then.content()));
         }
+    }
+
+    private boolean stopsRollout(FileSnapshot snapshot, RollbackIntent intent) {
+        return pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.ROLLBACKS_STOP_ROLLOUTS)
+                && !LaterRollouts.find(snapshot, snapshot.current(), intent).isEmpty();
     }
 
     private static RollbackDiff.Side readCurrent(FileSnapshot snapshot) {
@@ -162,15 +190,15 @@ final class TimeRollbackPlanner {
     }
 
     /** Also names the secrets that stay. */
-    private RollbackDiff.Side readTarget(FileSnapshot snapshot, FileEdit.RollBack back) {
-        StoredRelease target = snapshot.readRelease(back.release());
-        if (back.keepsSecrets() && snapshot.current() > 0) {
-            RotatedSecrets rotated =
-                    RotatedSecrets.between(back.file(), target, snapshot.readRelease(snapshot.current()));
-            target = rotated.kept();
-            if (!rotated.names().isEmpty())
-                keep(back.file(), "secrets", target.release().number() == back.release() ? rotated.names() : List.of());
-        }
+    private RollbackDiff.Side readTarget(FileSnapshot snapshot, FileEdit.RollBack back, Map<String, Long> rotated) {
+        StoredRelease target = KeptSecrets.apply(snapshot, snapshot.readRelease(back.release()), rotated);
+        if (!rotated.isEmpty())
+            keep(
+                    back.file(),
+                    "secrets",
+                    target.release().number() == back.release()
+                            ? rotated.keySet().stream().sorted().toList()
+                            : List.of());
         return new RollbackDiff.Side(
                 back.release(),
                 target.formatOf(back.file().file()),

@@ -50,6 +50,7 @@ public final class TimeRollbackRoutes implements Routes {
                 .query("app", "only this application")
                 .query("shared", "true to include files that other applications read")
                 .query("secrets", "true to restore secrets that were rotated since")
+                .query("keepSecrets", "true to keep also the secrets that were written together with other keys")
                 .query("deleteNew", "true to delete files that were created since");
     }
 
@@ -98,7 +99,15 @@ public final class TimeRollbackRoutes implements Routes {
                         .orElse(""),
                 time,
                 request.queryFlag("shared"),
-                request.queryFlag("secrets"),
+                readSecrets(request),
                 request.queryFlag("deleteNew"));
+    }
+
+    private static RollbackScope.Secrets readSecrets(Request request) {
+        boolean keep = request.queryFlag("keepSecrets");
+        if (!request.queryFlag("secrets"))
+            return keep ? RollbackScope.Secrets.KEEP_ALL : RollbackScope.Secrets.KEEP_ROTATED;
+        if (keep) throw FileRequests.invalid("secrets, keepSecrets: both (expected: one of them)");
+        return RollbackScope.Secrets.RESTORE_ALL;
     }
 }

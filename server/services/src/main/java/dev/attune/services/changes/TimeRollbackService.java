@@ -135,7 +135,13 @@ public final class TimeRollbackService {
         List<ChangeService.Text> texts = new ArrayList<>();
         transactions
                 .run(view -> planReviewed(view, caller, scope, metadata, digest))
-                .forEach((edit, content) -> texts.add(new ChangeService.Text(ChangeRollback.toEdit(edit), content)));
+                .forEach((edit, content) -> {
+                    if (!(edit instanceof FileEdit.RollBack back) || back.release() != back.base())
+                        texts.add(new ChangeService.Text(ChangeRollback.toEdit(edit, edit.base()), content));
+                });
+        if (texts.isEmpty())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION, "This rollback only stops rollouts, which needs no approval.");
         return changes.submit(
                 caller,
                 scope.environment(),

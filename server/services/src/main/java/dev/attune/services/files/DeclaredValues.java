@@ -1,9 +1,12 @@
 package dev.attune.services.files;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.settings.CompatibilityLevel;
@@ -18,11 +21,11 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.tuning.decision.Mode;
+import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.TuningPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,6 +68,11 @@ public final class DeclaredValues {
     public record Tuning(@Nullable Bytes merged, List<TunedKey> kept, TxnAttachments record) {
         public static final Tuning NONE = new Tuning(null, List.of(), TxnAttachments.NOTHING);
 
+        /** Returns this tuning for a content that declares nothing, because only some instances get it. */
+        public Tuning withoutRecord() {
+            return new Tuning(merged, kept, TxnAttachments.NOTHING);
+        }
+
         public Tuning with(Operation write) {
             return new Tuning(merged, kept, record.with(write));
         }
@@ -99,9 +107,16 @@ public final class DeclaredValues {
             return declared.equals(value) || earlier.contains(value);
         }
 
-        /** Returns the entry after the deployment of a file with this value. */
-        Entry withDeployed(String value) {
-            if (value.equals(declared) || (!tuned.contains(value) && !earlier.contains(value))) return this;
+        /** Returns the entry after somebody has declared a value. The others stay tuned, in case that write is rolled back. */
+        Entry withDeclared(String value) {
+            if (value.equals(declared)) return this;
+            return new Entry(
+                    declared, tuned.stream().filter(each -> !each.equals(value)).toList(), earlier, since);
+        }
+
+        /** Returns the entry after a whole file has declared the tuned value, or one that such a file had replaced. */
+        Entry withCopied(String value) {
+            if (value.equals(declared)) return this;
             return new Entry(
                     value,
                     tuned,
@@ -158,25 +173,79 @@ public final class DeclaredValues {
     public boolean adoptsTunedValue(Coordinate file, Bytes content, ReadLevel level) {
         Map<String, Entry> stored = read(store, file, level);
         return !stored.isEmpty()
-                && deploy(file, content, stored).entrySet().stream()
-                        .anyMatch(each -> !Objects.requireNonNull(stored.get(each.getKey()))
-                                .wasDeclared(each.getValue().declared));
+                && parseKeys(file, content).entrySet().stream().anyMatch(each -> {
+                    Entry entry = stored.get(each.getKey());
+                    return entry != null
+                            && entry.tuned.contains(each.getValue())
+                            && !entry.wasDeclared(each.getValue());
+                });
     }
 
     /** Records the values that a deployed content declares for tuned keys. Such a deployment may cause no release. */
     public void recordDeployment(Coordinate file, Bytes content, ReadLevel level) {
         if (store.one(storeKey(file), level).isEmpty()) return;
         transactions.run(view -> {
-            TxnAttachments record = planRecord(view, file, content);
+            TxnAttachments record = planDeployment(FileSnapshot.read(view, cache, file), content);
             return record.operations().isEmpty() ? 0 : view.commit(record.compares(), record.operations());
         });
     }
 
-    private static TxnAttachments planRecord(StoreView view, Coordinate file, Bytes content) {
-        KeyValue found = view.get(storeKey(file)).orElse(null);
+    /** Computes the entry of a key from its current value and that of a write. */
+    private interface EntryUpdate {
+        Entry apply(String key, Entry entry, @Nullable String current, String written);
+    }
+
+    /** Returns the record of a write that declares the values which it changes or names. */
+    public Tuning declare(FileSnapshot snapshot, Bytes content, KeySet named) {
+        return new Tuning(
+                null,
+                List.of(),
+                planRecord(
+                        snapshot,
+                        content,
+                        (key, entry, current, written) ->
+                                written.equals(current) && !named.contains(key) ? entry : entry.withDeclared(written)));
+    }
+
+    /** Returns the record of a rollback of these keys. A value from before the tuning began is declared; a later one may be tuned again. */
+    public Tuning restore(FileSnapshot snapshot, long release, Bytes content, KeySet keys) {
+        return new Tuning(
+                null,
+                List.of(),
+                planRecord(
+                        snapshot,
+                        content,
+                        (key, entry, current, written) ->
+                                keys.contains(key) && entry.since != null && release < entry.since
+                                        ? entry.withDeclared(written)
+                                        : entry));
+    }
+
+    /** A policy that adjusts its key all the time keeps it when a downloaded file is put back. A threshold would never return from that value. */
+    private TxnAttachments planDeployment(FileSnapshot snapshot, Bytes content) {
+        return planRecord(snapshot, content, (key, entry, current, written) -> {
+            boolean copied = current != null
+                    && entry.tuned.contains(current)
+                    && (entry.earlier.contains(written) || (written.equals(current) && isAdjusted(snapshot, key)));
+            return copied ? entry.withCopied(written) : entry.withDeclared(written);
+        });
+    }
+
+    private boolean isAdjusted(FileSnapshot snapshot, String key) {
+        return findOwner(key, listActing(snapshot))
+                .filter(policy -> !(policy.method() instanceof Method.ByThreshold))
+                .isPresent();
+    }
+
+    private static TxnAttachments planRecord(FileSnapshot snapshot, Bytes content, EntryUpdate update) {
+        KeyValue found = snapshot.view().get(storeKey(snapshot.file())).orElse(null);
         if (found == null) return TxnAttachments.NOTHING;
         Map<String, Entry> stored = decode(found);
-        Map<String, Entry> next = deploy(file, content, stored);
+        Map<String, String> current = parseKeys(snapshot.file(), snapshot.readCurrentContent());
+        Map<String, Entry> next = new TreeMap<>(stored);
+        parseKeys(snapshot.file(), content)
+                .forEach((key, value) ->
+                        next.computeIfPresent(key, (same, entry) -> update.apply(key, entry, current.get(key), value)));
         if (next.equals(stored)) return TxnAttachments.NOTHING;
         return new TxnAttachments(
                 List.of(Compare.modRevisionIs(found.key(), found.modRevision())),
@@ -187,12 +256,9 @@ public final class DeclaredValues {
     public Tuning keepTunedValues(FileSnapshot snapshot, Bytes content) {
         Coordinate file = snapshot.file();
         List<TunedKey> tuned = snapshot.format() == Format.of(file.file()) ? findTuned(snapshot) : List.of();
-        if (tuned.isEmpty()) return Tuning.NONE;
         List<TunedKey> kept = TunedKey.unchangedIn(file, content, tuned);
         return new Tuning(
-                kept.isEmpty() ? null : TunedKey.merge(file, content, kept),
-                kept,
-                planRecord(snapshot.view(), file, content));
+                kept.isEmpty() ? null : TunedKey.merge(file, content, kept), kept, planDeployment(snapshot, content));
     }
 
     /** Merges the tuned values into the content of an earlier release, for each key whose declared value was the same then. */
@@ -219,21 +285,24 @@ public final class DeclaredValues {
         }
         boolean undoesOnlyTuning = merged.equals(current)
                 && !store.compatibilityLevel().enables(CompatibilityLevel.Behavior.TUNING_CONTINUES);
-        return undoesOnlyTuning ? Tuning.NONE : new Tuning(merged, kept, TxnAttachments.NOTHING);
+        return undoesOnlyTuning
+                ? Tuning.NONE
+                : new Tuning(
+                        merged,
+                        kept,
+                        restore(snapshot, release, content, KeySet.WHOLE_FILE).record());
     }
 
-    /** Returns the content that a rollback would release, in a state that is at least this recent. */
-    public Bytes previewRollback(Coordinate file, long release, ReadLevel level) {
-        return transactions.read(level, view -> {
-            FileSnapshot snapshot = FileSnapshot.read(view, cache, file);
-            Bytes content = snapshot.readRelease(release).release().text();
-            return Objects.requireNonNullElse(
-                    keepInRollback(snapshot, release, content).merged(), content);
-        });
+    /** Returns the current content with the declared values in place of the tuned ones. */
+    public Document removeTuning(FileSnapshot snapshot, Document current) {
+        Document declared = current;
+        for (TunedKey each : findTuned(snapshot))
+            declared = KeyEdits.apply(declared, KeyEdit.set(each.key(), each.declared()), (alias, value) -> true);
+        return declared;
     }
 
-    /** Returns the keys of acting policies to which a content gives other values than a release does. */
-    public List<Replacement> listReplaced(FileSnapshot snapshot, long release, Supplier<Bytes> content) {
+    /** Returns the keys of acting policies that are named, or to which a content gives other values than a release does. */
+    public List<Replacement> listReplaced(FileSnapshot snapshot, long release, Supplier<Bytes> content, KeySet named) {
         List<TuningPolicy> acting = release == 0 ? List.of() : listActing(snapshot);
         if (acting.isEmpty()) return List.of();
         Map<String, Entry> entries = read(snapshot);
@@ -242,7 +311,7 @@ public final class DeclaredValues {
         List<Replacement> replaced = new ArrayList<>();
         parseKeys(snapshot.file(), content.get()).forEach((key, value) -> {
             String old = before.get(key);
-            if (old == null || old.equals(value)) return;
+            if (old == null || (old.equals(value) && !named.contains(key))) return;
             Entry entry = entries.get(key);
             boolean tuned = entry != null && entry.tuned.contains(old) && !entry.declared.equals(old);
             findOwner(key, acting)
@@ -263,13 +332,6 @@ public final class DeclaredValues {
     /** Returns the tuned keys of a file, in a state that is at least this recent. */
     public List<TunedKey> findTuned(Coordinate file, ReadLevel level) {
         return transactions.read(level, view -> findTuned(FileSnapshot.read(view, cache, file)));
-    }
-
-    private static Map<String, Entry> deploy(Coordinate file, Bytes content, Map<String, Entry> stored) {
-        Map<String, String> values = parseKeys(file, content);
-        Map<String, Entry> next = new TreeMap<>(stored);
-        next.replaceAll((key, entry) -> entry.withDeployed(values.getOrDefault(key, entry.declared)));
-        return next;
     }
 
     /** Returns the keys of the current release that differ from their declared values because of a policy. */

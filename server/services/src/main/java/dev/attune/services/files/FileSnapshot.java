@@ -1,8 +1,11 @@
 package dev.attune.services.files;
 
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.FileLayers;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
@@ -16,6 +19,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.memory.NodeLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +111,30 @@ public record FileSnapshot(
         return view.get(FileKeys.release(file, number))
                 .map(StoredRelease::decode)
                 .orElseThrow(() -> noRelease(file, number));
+    }
+
+    /** Reads a release; empty for 0, and if it was pruned. */
+    public Optional<StoredRelease> findRelease(long number) {
+        return number == 0
+                ? Optional.empty()
+                : view.get(FileKeys.release(file, number)).map(StoredRelease::decode);
+    }
+
+    /** Returns the layers that a pointer of this file names. */
+    public FileLayers readLayers(Pointer of) {
+        return new FileLayers(file, of, this::readRelease, NodeLimits.parsing());
+    }
+
+    /** Parses a release of this file. One that only the rules of an earlier version allowed has no keys. */
+    public Document parse(StoredRelease stored) {
+        return stored.tryParsing(file.file(), NodeLimits.parsing())
+                .orElseGet(() -> Document.stored(
+                        file.file(), Format.BINARY, stored.release().text(), NodeLimits.parsing()));
+    }
+
+    /** Returns the keys in which two releases of this file differ. */
+    public KeySet compare(StoredRelease one, StoredRelease other) {
+        return KeySet.between(parse(one), parse(other));
     }
 
     static AttuneException noRelease(Coordinate file, long number) {

@@ -8,9 +8,13 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +36,16 @@ public final class PastReleases {
      * The state of a file at that time.
      *
      * @param release 0 if the file did not exist
+     * @param later the releases that have been current since, oldest first
      */
-    public record Found(long release, Certainty certainty) {}
+    public record Found(long release, Certainty certainty, List<Later> later) {
+        Found(long release, Certainty certainty) {
+            this(release, certainty, List.of());
+        }
+    }
+
+    /** A release, and the revision of the write that it stems from. */
+    public record Later(long release, long revision) {}
 
     /** How much the stored history says. */
     public enum Certainty {
@@ -55,17 +67,22 @@ public final class PastReleases {
         long number = pointer.stable();
         if (pointer.timeMillis() < timeMillis) return new Found(number, Certainty.KNOWN);
         Set<Long> visited = new HashSet<>();
+        Deque<Later> later = new ArrayDeque<>();
         long unvisited = pointer.latest();
         while (number > 0 || unvisited > 0) {
             long next = number > 0 ? number : unvisited;
-            ReleaseOutcome outcome = findOutcome(file, pointer, next).orElse(null);
-            if (outcome == null) return new Found(next, Certainty.PRUNED);
+            StoredRelease stored = read(file, next).orElse(null);
+            if (stored == null) return new Found(next, Certainty.PRUNED);
+            ReleaseOutcome outcome = findOutcome(file, pointer, stored);
             unvisited = Math.min(unvisited, next - 1);
             ReleaseOutcome.Deletion deletion = outcome.deletion();
             if (number > 0) {
                 if (outcome.timeMillis() < timeMillis) break;
                 if (!visited.add(number))
                     throw new IllegalStateException(file + ": release " + number + " replaces itself");
+                later.push(new Later(
+                        number,
+                        read(file, stored.copyOf()).orElse(stored).release().revision()));
                 number = outcome.replaced();
             } else if (deletion != null) {
                 if (deletion.timeMillis() < timeMillis) break;
@@ -74,7 +91,7 @@ public final class PastReleases {
                     return findByAuditLog(file, deletion);
             }
         }
-        return new Found(number, Certainty.KNOWN);
+        return new Found(number, Certainty.KNOWN, List.copyOf(later));
     }
 
     /** Once a file was created again, only the audit log has the time of its deletion. */
@@ -99,10 +116,16 @@ public final class PastReleases {
         return found;
     }
 
-    private Optional<ReleaseOutcome> findOutcome(Coordinate file, Pointer pointer, long number) {
-        return view.get(FileKeys.release(file, number)).map(stored -> new ReleaseOutcomes(file, pointer)
-                .add(StoredRelease.decode(stored))
+    private Optional<StoredRelease> read(Coordinate file, long number) {
+        return number == 0
+                ? Optional.empty()
+                : view.get(FileKeys.release(file, number)).map(StoredRelease::decode);
+    }
+
+    private ReleaseOutcome findOutcome(Coordinate file, Pointer pointer, StoredRelease stored) {
+        return Objects.requireNonNull(new ReleaseOutcomes(file, pointer)
+                .add(stored)
                 .resolve(store, view.level(), rollouts)
-                .get(number));
+                .get(stored.release().number()));
     }
 }

@@ -4,6 +4,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
+import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -18,6 +19,7 @@ import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.imports.ReferenceBinder;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.undo.Restoration;
 import dev.attune.store.StagedTxn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -90,15 +92,17 @@ final class BatchPlanner {
         if (replaced.isEmpty() || stored.pointer().isEmpty()) return stored;
         boolean builds = edit instanceof FileEdit.EditKeys
                 || edit instanceof FileEdit.OfCanary
-                || edit instanceof FileEdit.Reencrypt;
+                || edit instanceof FileEdit.Reencrypt
+                || edit.isUndo();
         return stored.withoutLocks(replaced, builds && edit.base() == ReleaseMetadata.ANY_BASE);
     }
 
     private void add(FileEdit edit, FileSnapshot stored) {
         ResolvedEdit resolved;
         try {
+            if (edit.isUndo() || batch.clearance() == Clearance.UNDO) Restoration.requireUnchanged(stored, edit.base());
             if (!batch.single()) FilePlanner.requireBase(edit.base(), stored.current());
-            resolved = markManualValues(resolve(edit, stored));
+            resolved = markManualValues(declareValues(resolve(edit, stored)));
         } catch (AttuneException e) {
             throw batch.describe(edit.file(), e);
         }
@@ -113,6 +117,26 @@ final class BatchPlanner {
             pending.addSettings(edit.file(), resolved.snapshot().settings());
     }
 
+    /** Ends the tuning of the keys that an edit changes or names. A deployment and a rollback have recorded that with their tuned values. */
+    private ResolvedEdit declareValues(ResolvedEdit resolved) {
+        FileEdit edit = resolved.edit();
+        FileSnapshot snapshot = resolved.snapshot();
+        if (edit instanceof FileEdit.ReleaseCanary canary) {
+            GrayRule rule = FilePlanner.rule(edit.file(), snapshot.present(), canary.ruleName());
+            return resolved.withTuning(declared.declare(
+                    snapshot,
+                    snapshot.readRelease(rule.release()).release().text(),
+                    snapshot.readLayers(snapshot.present()).findKeys(rule)));
+        }
+        NextContent content = resolved.newContent().orElse(null);
+        boolean deploys = edit instanceof FileEdit.Put && edit.base() == ReleaseMetadata.ANY_BASE;
+        if (content == null
+                || deploys
+                || !edit.changesValuesForAll()
+                || batch.metadata().kind() == ReleaseKind.TUNING) return resolved;
+        return resolved.withTuning(declared.declare(snapshot, content.bytes(), edit.namedKeys()));
+    }
+
     /** An author who names a key, edits a release or acts in an emergency overrides the tuning. Any other file only declares values. */
     private ResolvedEdit markManualValues(ResolvedEdit resolved) {
         FileEdit edit = resolved.edit();
@@ -125,11 +149,11 @@ final class BatchPlanner {
                 || edit instanceof FileEdit.OfCanary
                 || batch.metadata().kind() == ReleaseKind.TUNING) return resolved;
         DeclaredValues.Tuning tuning = resolved.tuning();
-        for (DeclaredValues.Replacement each :
-                declared.listReplaced(resolved.snapshot(), resolved.snapshot().current(), content::bytes))
+        for (DeclaredValues.Replacement each : declared.listReplaced(
+                resolved.snapshot(), resolved.snapshot().current(), content::bytes, edit.namedKeys()))
             tuning = tuning.with(
                     new ManualValue(each.value(), batch.metadata().timeMillis()).store(edit.file(), each.key()));
-        return new ResolvedEdit(edit, resolved.snapshot(), content, resolved.storesFormat(), tuning);
+        return resolved.withTuning(tuning);
     }
 
     /** Computes the content that an edit leads to. */
@@ -144,8 +168,11 @@ final class BatchPlanner {
         if (edit instanceof FileEdit.Reencrypt) return withContent(edit, stored, parser.reencrypt(stored));
         if (edit instanceof FileEdit.PutCanary put) {
             FileSnapshot snapshot = stored.withRequestedType(put.servedType());
-            return withContent(
-                    edit, snapshot, parser.parseCanary(snapshot, put.ruleName(), put.content(), batch.metadata()));
+            return resolveWholeFile(
+                    edit,
+                    snapshot,
+                    parser.parseCanary(snapshot, put.ruleName(), put.content(), batch.metadata()),
+                    false);
         }
         if (edit instanceof FileEdit.PutEncrypted put) {
             FileSnapshot snapshot = stored.withSettings(put.settings());
@@ -155,12 +182,10 @@ final class BatchPlanner {
                     new NextContent(file, snapshot.format(), put.content(), put.suppliedSecrets(), null));
         }
         if (edit instanceof FileEdit.RollBack back) {
-            if (stored.pointer().isEmpty()) throw FilePlanner.notFound(file);
-            Bytes earlier = RollbackSecrets.readTarget(stored, back).release().text();
-            DeclaredValues.Tuning tuning = declared.keepInRollback(stored, back.release(), earlier);
-            Bytes content = Objects.requireNonNullElse(tuning.merged(), earlier);
-            return new ResolvedEdit(
-                    edit, stored, new NextContent(file, stored.format(), content, Set.of(), null), false, tuning);
+            Restoration restored = Restoration.plan(stored, back.release(), back.intent(), declared);
+            NextContent content = new NextContent(
+                    file, stored.format(), restored.content().release().text(), Set.of(), null);
+            return new ResolvedEdit(edit, stored, content, false, restored.tuning(), restored.content());
         }
         return new ResolvedEdit(edit, stored, null);
     }
@@ -169,14 +194,24 @@ final class BatchPlanner {
         FileSnapshot snapshot =
                 ServedFormat.adopt(stored.withFormat(put.format()).withRequestedType(put.servedType()), put.content());
         Document given = parser.parse(snapshot, put.content(), batch.metadata());
+        return resolveWholeFile(put, snapshot, given, snapshot.format() != stored.format());
+    }
+
+    private ResolvedEdit resolveWholeFile(FileEdit edit, FileSnapshot snapshot, Document given, boolean storesFormat) {
         // An author who names the base release has seen the tuned values.
-        DeclaredValues.Tuning tuning = put.base() == ReleaseMetadata.ANY_BASE
+        DeclaredValues.Tuning tuning = edit.base() == ReleaseMetadata.ANY_BASE
                 ? declared.keepTunedValues(snapshot, given.bytes())
                 : DeclaredValues.Tuning.NONE;
         NextContent content = tuning.merged() == null
-                ? NextContent.of(put.file(), given, batch.single())
-                : new NextContent(put.file(), given.format(), tuning.merged(), given.suppliedSecrets(), null);
-        return new ResolvedEdit(put, snapshot, content, snapshot.format() != stored.format(), tuning);
+                ? NextContent.of(edit.file(), given, batch.single())
+                : new NextContent(edit.file(), given.format(), tuning.merged(), given.suppliedSecrets(), null);
+        return new ResolvedEdit(
+                edit,
+                snapshot,
+                content,
+                storesFormat,
+                edit.changesValuesForAll() ? tuning : tuning.withoutRecord(),
+                null);
     }
 
     private ResolvedEdit withContent(FileEdit edit, FileSnapshot snapshot, Document content) {

@@ -2,16 +2,17 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
-import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.resolve.ReferenceResolver;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Audience;
@@ -25,9 +26,10 @@ import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.outcomes.RolloutIndexCache;
-import dev.attune.services.pipeline.Plan.Direction;
 import dev.attune.services.pipeline.Plan.Exposure;
 import dev.attune.services.pipeline.Plan.PlannedEdit;
+import dev.attune.services.undo.Direction;
+import dev.attune.services.undo.RollbackHistory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,14 +51,14 @@ final class EditValidator {
     EditValidator(KeyspaceClient store, ContentChecker checker, RolloutIndexCache rollouts) {
         this.store = store;
         this.checker = checker;
-        this.history = new RollbackHistory(store, rollouts);
+        this.history = new RollbackHistory(store, rollouts, EmergencyValues::findDeleter);
     }
 
     /** Fails with the reason why the edit cannot be released. */
     PlannedEdit validate(ResolvedEdit resolved, Batch batch, PendingFiles pending, Importers importers) {
         FileEdit edit = resolved.edit();
         if (edit instanceof FileEdit.Delete delete) return validateDeletion(resolved, delete, batch, importers);
-        if (edit instanceof FileEdit.RollBack back) return validateRollback(resolved, back, batch);
+        if (edit instanceof FileEdit.RollBack back) return validateRollback(resolved, back, batch, pending);
         if (edit instanceof FileEdit.SetCanaryAudience set)
             return validateAudience(resolved, set.ruleName(), set.rule());
         if (edit instanceof FileEdit.DropCanary drop) return validateAudience(resolved, drop.ruleName(), null);
@@ -92,19 +94,26 @@ final class EditValidator {
         List<Exposure> exposures = List.of(new Exposure(document.format(), document.bytes(), ""));
         if (resolved.edit() instanceof FileEdit.PutCanary canary) {
             CanaryRuleLimit.check(store, snapshot, canary.rule());
+            KeySet keys = canariesFollow()
+                    ? snapshot.readLayers(snapshot.present()).chooseKeys(canary.ruleName(), document)
+                    : null;
             return new PlannedEdit(
                     resolved,
                     exposures,
                     Direction.FORWARD,
                     bound.bindings(),
-                    metadata ->
-                            PLANNER.gray(snapshot.file(), snapshot.pointer(), content, canary.rule(), bound, metadata));
+                    metadata -> PLANNER.gray(
+                            snapshot.file(), snapshot.pointer(), content, canary.rule(), keys, bound, metadata));
         }
         boolean current = isCurrent(snapshot, content, bound);
         return new PlannedEdit(resolved, exposures, Direction.FORWARD, bound.bindings(), metadata -> {
             FilePlan plan = PLANNER.publish(snapshot.file(), snapshot.pointer(), content, bound, metadata);
             return current ? new FilePlan.Unchanged(snapshot.current()) : plan;
         });
+    }
+
+    boolean canariesFollow() {
+        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.CANARIES_FOLLOW);
     }
 
     /** Returns whether the current release has this content, and the same values for its references. */
@@ -129,7 +138,7 @@ final class EditValidator {
         return changes ? bound.withFormatChange() : bound;
     }
 
-    private static PlannedEdit validateDeletion(
+    private PlannedEdit validateDeletion(
             ResolvedEdit resolved, FileEdit.Delete delete, Batch batch, Importers importers) {
         FileSnapshot snapshot = resolved.snapshot();
         if (!delete.force()) importers.requireNone(snapshot);
@@ -137,17 +146,18 @@ final class EditValidator {
         return new PlannedEdit(
                 resolved,
                 undo ? List.of() : List.of(new Exposure(snapshot.format(), null, "")),
-                undo ? RollbackHistory.classifyUndo(snapshot, batch.metadata().author()) : Direction.FORWARD,
+                undo ? history.classifyUndo(snapshot, batch.metadata().author()) : Direction.FORWARD,
                 ReferenceResolver.Bindings.NONE,
                 metadata -> PLANNER.delete(snapshot.file(), snapshot.pointer(), unchanged(snapshot), metadata));
     }
 
-    private PlannedEdit validateRollback(ResolvedEdit resolved, FileEdit.RollBack back, Batch batch) {
+    private PlannedEdit validateRollback(
+            ResolvedEdit resolved, FileEdit.RollBack back, Batch batch, PendingFiles pending) {
         FileSnapshot snapshot = resolved.snapshot();
         StoredRelease target = snapshot.readRelease(back.release());
         Direction direction = history.findDirection(
-                snapshot, target, batch.clearance(), batch.metadata().author());
-        long write = MergedCopy.findWrite(target);
+                snapshot, target, back.intent(), batch.metadata().author());
+        long write = target.mergedWith();
         if (write != 0 && direction == Direction.FORWARD)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -155,18 +165,24 @@ final class EditValidator {
                             + " is a copy for a canary rule or a rollout, and was never current (expected: release "
                             + write + ", which it was merged with)");
         List<Exposure> exposures = new ArrayList<>();
-        TxnAttachments checked = checkReturn(snapshot, target, direction != Direction.FORWARD, "", exposures);
+        StoredRelease restored = Objects.requireNonNull(resolved.restored());
+        // Undoing an older write gives a combination of values that no release has had.
+        List<Compare> valid = back.isUndo() && direction == Direction.FURTHER_BACK && !restored.equals(target)
+                ? checker.check(
+                                snapshot,
+                                Objects.requireNonNull(resolved.content()).parse(),
+                                pending)
+                        .compares()
+                : List.of();
+        TxnAttachments checked = checkReturn(snapshot, restored, direction != Direction.FORWARD, "", exposures)
+                .withCompares(valid);
         return new PlannedEdit(
                 resolved,
                 exposures,
                 direction,
                 ReferenceResolver.Bindings.NONE,
                 metadata -> PLANNER.rollback(
-                        snapshot.file(),
-                        snapshot.pointer().orElseThrow(),
-                        RollbackSecrets.readTarget(snapshot, back).withText(Objects.requireNonNull(resolved.bytes())),
-                        checked,
-                        metadata));
+                        snapshot.file(), snapshot.pointer().orElseThrow(), restored, checked, metadata));
     }
 
     /** Checks a stored release that is to become current. One that never was current counts as a new content. */
@@ -222,6 +238,7 @@ final class EditValidator {
             checker.requireCanaryAccepted(snapshot, stored.release().number());
         List<Exposure> exposures = new ArrayList<>();
         TxnAttachments checked = checkAsNew(snapshot, stored, "", exposures);
+        boolean harmless = edit.force() || undoesNoWrite(snapshot, stored);
         return withoutContent(
                 resolved,
                 exposures,
@@ -230,9 +247,18 @@ final class EditValidator {
                         snapshot.present(),
                         edit.ruleName(),
                         stored.release(),
-                        edit.force(),
+                        harmless,
                         checked,
                         metadata));
+    }
+
+    /** Returns whether a rule that has missed some writes nevertheless has every value that has changed since its parent. */
+    private boolean undoesNoWrite(FileSnapshot snapshot, StoredRelease rule) {
+        StoredRelease current = snapshot.readRelease(snapshot.current());
+        return canariesFollow()
+                && snapshot.findRelease(rule.release().parent())
+                        .filter(parent -> !snapshot.compare(parent, current).overlaps(snapshot.compare(current, rule)))
+                        .isPresent();
     }
 
     /**

@@ -3,17 +3,34 @@ package dev.attune.services.pipeline;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.Format;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.undo.RollbackIntent;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A requested edit of one file. Every protocol translates its writes into this type. */
 public sealed interface FileEdit {
+    /** Returns the edit that undoes a write. It conflicts only with later writes of the same keys. */
+    static FileEdit undo(Coordinate file, long before, long after) {
+        if (before == 0) return new Delete(file, after, false);
+        return new RollBack(file, after == 0 ? 0 : ReleaseMetadata.ANY_BASE, before, new RollbackIntent.Undo(after));
+    }
+
     Coordinate file();
+
+    /** Returns the keys that the author has named. They count as written even if they keep their values. */
+    default KeySet namedKeys() {
+        return this instanceof EditKeys edit ? KeySet.of(edit.keys()) : KeySet.NONE;
+    }
+
+    default boolean isUndo() {
+        return this instanceof RollBack back && back.intent() instanceof RollbackIntent.Undo;
+    }
 
     /** Returns the release that must be current: 0 for no file, or {@link ReleaseMetadata#ANY_BASE}. */
     default long base() {
@@ -71,14 +88,10 @@ public sealed interface FileEdit {
     /** Encrypts the secrets of the current content again, with the node's first key. */
     record Reencrypt(Coordinate file) implements FileEdit {}
 
-    /**
-     * Makes a new release with the content of an earlier one.
-     *
-     * @param keepsSecrets whether the secrets that were rotated since keep their current values
-     */
-    record RollBack(Coordinate file, long base, long release, boolean keepsSecrets) implements FileEdit {
+    /** Makes a new release from an earlier one; see {@link dev.attune.services.undo}. */
+    record RollBack(Coordinate file, long base, long release, RollbackIntent intent) implements FileEdit {
         public RollBack(Coordinate file, long base, long release) {
-            this(file, base, release, false);
+            this(file, base, release, new RollbackIntent.ToRelease());
         }
 
         @Override

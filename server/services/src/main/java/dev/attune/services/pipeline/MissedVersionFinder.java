@@ -86,7 +86,10 @@ final class MissedVersionFinder {
         List<MissedVersion> missed = new ArrayList<>();
         for (GrayRule rule : pointer.gray()) {
             Document version = Overlays.parse(snapshot, rule.release());
-            List<String> keys = willFollow ? written.listOverridden(version) : written.listDiffering(version);
+            List<String> keys = willFollow
+                    ? written.listOverridden(
+                            version, snapshot.readLayers(pointer).findKeys(rule))
+                    : written.listDiffering(version);
             if (keys.isEmpty() && version.keys() != null) continue;
             missed.add(new MissedVersion(
                     snapshot.file(),

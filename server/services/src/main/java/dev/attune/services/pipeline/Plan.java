@@ -11,6 +11,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.TunedKey;
+import dev.attune.services.undo.Direction;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,17 +61,6 @@ record Plan(
         }
     }
 
-    /** Where an edit leads, compared with the releases that were current. */
-    enum Direction {
-        FORWARD,
-        /** Back to the state before the last release. */
-        UNDO,
-        /** Back to the state before somebody else's rollback or emergency release. */
-        OVERRULE,
-        /** Back to an older release. */
-        FURTHER_BACK
-    }
-
     /**
      * A content that the gate must admit.
      *
@@ -91,6 +81,11 @@ record Plan(
                 .flatMap(each -> each.resolved().tuning().kept().stream())
                 .map(TunedKey::describe)
                 .collect(Collectors.joining(" "));
+    }
+
+    boolean stopsRollout() {
+        return files.stream()
+                .anyMatch(each -> each.resolved().findStoppedRelease().isPresent());
     }
 
     /** Returns this plan, or fails with the reason of its first invalid edit. */

@@ -18,6 +18,8 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.notify.event.EmergencyRelease;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.policies.PolicyRollout;
+import dev.attune.services.undo.Direction;
+import dev.attune.services.undo.RollbackSecrets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -60,10 +62,10 @@ public final class ReleaseGate {
                     "An emergency release needs a reason (expected: a message, as with -m)");
         List<String> warnings = new ArrayList<>();
         for (Plan.PlannedEdit file : plan.files()) {
-            if (file.direction() == Plan.Direction.FURTHER_BACK || file.direction() == Plan.Direction.OVERRULE)
-                checkOldRollback(plan.batch(), file.resolved(), file.direction() == Plan.Direction.OVERRULE)
+            if (file.direction() == Direction.FURTHER_BACK || file.direction() == Direction.OVERRULE)
+                checkOldRollback(plan.batch(), file.resolved(), file.direction() == Direction.OVERRULE)
                         .ifPresent(warnings::add);
-            if (file.direction() == Plan.Direction.UNDO) checkSecretRollback(plan.batch(), file.resolved());
+            if (file.direction() == Direction.UNDO) checkSecretRollback(plan.batch(), file.resolved());
             for (Plan.Exposure each : file.exposures()) {
                 try {
                     check(plan.batch(), file.resolved(), each);
@@ -102,8 +104,9 @@ public final class ReleaseGate {
             requireOpenEnvironment(batch, edit);
         } catch (AttuneException e) {
             if (level.get().enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY)
+                    && edit.restored() != null
                     && RollbackSecrets.undoesRotationByOther(
-                            edit, batch.metadata().author()))
+                            edit.snapshot(), edit.restored(), batch.metadata().author()))
                 throw batch.describe(
                         edit.file(),
                         Plan.Exposure.explain("This rollback undoes somebody else's change of a secret: ", e));
@@ -209,7 +212,7 @@ public final class ReleaseGate {
         public Optional<String> describeRollback() {
             return Stream.concat(
                             warnings.stream(),
-                            plan.files().stream().flatMap(each -> RollbackSecrets.describe(each.resolved()).stream()))
+                            plan.files().stream().flatMap(each -> each.resolved().describeRestoredSecrets().stream()))
                     .limit(WARNINGS_MAX)
                     .reduce((one, other) -> one + " " + other)
                     .map(text -> text.replaceAll("[^ -~]", "?"));
@@ -327,7 +330,7 @@ public final class ReleaseGate {
                     failures.put(edit.file(), plan.batch().describe(edit.file(), e));
                 }
             }
-            if (metadata().has(Exemption.EMERGENCY) && !operations.isEmpty())
+            if (metadata().has(Exemption.EMERGENCY) && (!operations.isEmpty() || plan.stopsRollout()))
                 operations.addAll(recordEmergency(metadata(), moves));
             if (!operations.isEmpty()) {
                 plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())

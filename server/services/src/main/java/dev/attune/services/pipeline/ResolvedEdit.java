@@ -1,9 +1,13 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.release.RolloutLock;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.StoredPointers;
+import dev.attune.services.undo.RollbackSecrets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,15 +16,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param content null if the edit deletes the file or changes only a canary rule
  * @param storesFormat whether the edit declares another format, which its transaction stores
+ * @param restored the content of a rollback with the values of its references; null for any other edit
  */
 record ResolvedEdit(
         FileEdit edit,
         FileSnapshot snapshot,
         @Nullable NextContent content,
         boolean storesFormat,
-        DeclaredValues.Tuning tuning) {
+        DeclaredValues.Tuning tuning,
+        @Nullable StoredRelease restored) {
     ResolvedEdit(FileEdit edit, FileSnapshot snapshot, @Nullable NextContent content) {
-        this(edit, snapshot, content, false, DeclaredValues.Tuning.NONE);
+        this(edit, snapshot, content, false, DeclaredValues.Tuning.NONE, null);
+    }
+
+    ResolvedEdit withTuning(DeclaredValues.Tuning other) {
+        return new ResolvedEdit(edit, snapshot, content, storesFormat, other, restored);
     }
 
     Coordinate file() {
@@ -34,5 +44,17 @@ record ResolvedEdit(
 
     @Nullable Bytes bytes() {
         return content == null ? null : content.bytes();
+    }
+
+    Optional<String> describeRestoredSecrets() {
+        return restored == null ? Optional.empty() : RollbackSecrets.describe(snapshot, restored);
+    }
+
+    /** Returns the release of a rollout that this edit stops. The snapshot lacks its lock, but the store still has it. */
+    Optional<Long> findStoppedRelease() {
+        return snapshot.pointer().flatMap(planned -> StoredPointers.read(snapshot.view(), file()).locks().stream()
+                .filter(lock -> planned.findLock(lock.rollout()).isEmpty() && lock.release() != planned.stable())
+                .map(RolloutLock::release)
+                .findFirst());
     }
 }

@@ -1,12 +1,11 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.config.edit.KeyEdit;
-import dev.attune.config.edit.KeyMerge;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides whether a rollout lets a write of other keys into its file. Thread-safe; blocks. */
 final class RunningRollouts {
@@ -46,9 +46,13 @@ final class RunningRollouts {
     }
 
     private static boolean restarts(StoreView view, String environment, RolloutLock lock) {
-        return view.range(RolloutKeys.instances(environment, lock.rollout())).stream()
-                .map(each -> Target.decode(each).progress())
+        return listProgress(view, environment, lock.rollout())
                 .anyMatch(each -> each.restarted() || each.state() == InstanceState.RESTART_PENDING);
+    }
+
+    static Stream<InstanceProgress> listProgress(StoreView view, String environment, long rollout) {
+        return view.range(RolloutKeys.instances(environment, rollout)).stream()
+                .map(each -> Target.decode(each).progress());
     }
 
     /** Returns the rollouts that wait for one of these files. Their contents are fixed, so they would undo a write. */
@@ -77,11 +81,11 @@ final class RunningRollouts {
         boolean free = findOpen(snapshot.view(), snapshot.file().environment(), lock, false)
                         .isPresent()
                 && listQueued(List.of(snapshot)).isEmpty()
-                && VersionMerger.parse(snapshot, lock.former())
-                        .flatMap(before -> VersionMerger.parse(snapshot, lock.release())
-                                .filter(after ->
-                                        !KeyMerge.overlaps(before, before, List.of(KeyEdit.remove(key)), after)))
-                        .isPresent();
+                && !snapshot.readLayers(pointer)
+                        .findRollout()
+                        .orElseThrow()
+                        .keys()
+                        .contains(key);
         return free ? 0 : lock.rollout();
     }
 }

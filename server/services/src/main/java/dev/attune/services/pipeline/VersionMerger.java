@@ -1,9 +1,9 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.config.edit.KeyEdit;
-import dev.attune.config.edit.KeyMerge;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.layers.KeySet;
+import dev.attune.config.release.Exemption;
+import dev.attune.config.release.FileLayers;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayRule;
@@ -12,20 +12,18 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.StoredPointers;
 import dev.attune.services.imports.PendingFiles;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.Plan.PlannedEdit;
 import dev.attune.store.StagedTxn;
 import java.util.ArrayList;
@@ -37,12 +35,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
- * Merges the edits of one plan into the other versions of their files: the two sides of a rollout, and the release of each canary rule.
- * Each version gets a validated copy with the changed keys. A canary rule keeps the keys that it overrides. An edit that overlaps a rollout
- * stays as it is, so the lock refuses it. It only reads. Not thread-safe.
+ * Merges the edits of one plan into the other versions of their files, which {@link FileLayers} computes. Each version gets a validated copy.
+ * An edit that overlaps a rollout stays as it is, so the lock refuses it. It only reads. Not thread-safe.
  */
 final class VersionMerger {
     /** How a plan treats the rollouts of its files. */
@@ -55,7 +51,7 @@ final class VersionMerger {
     }
 
     /** The parts that all plans share. */
-    record Parts(KeyspaceClient store, ContentChecker checker, EditValidator validator, RunningRollouts rollouts) {}
+    record Parts(ContentChecker checker, EditValidator validator, RunningRollouts rollouts) {}
 
     private final Parts parts;
     private final Plan plan;
@@ -100,7 +96,9 @@ final class VersionMerger {
     private PlannedEdit merge(PlannedEdit edit) {
         FileSnapshot snapshot = edit.snapshot();
         Pointer pointer = snapshot.pointer().orElse(null);
-        if (pointer == null || (pointer.hold() == null && (pointer.gray().isEmpty() || !canariesFollow()))) return edit;
+        if (pointer == null
+                || (pointer.hold() == null && (pointer.gray().isEmpty() || !parts.validator.canariesFollow())))
+            return edit;
         Pointer origin =
                 replaced.isEmpty() ? pointer : StoredPointers.readUndone(snapshot.view(), snapshot.file(), replaced);
         RolloutLock lock = origin.hold();
@@ -124,10 +122,6 @@ final class VersionMerger {
         });
     }
 
-    private boolean canariesFollow() {
-        return parts.store.compatibilityLevel().enables(CompatibilityLevel.Behavior.CANARIES_FOLLOW);
-    }
-
     /** Returns empty if the edit cannot be merged. */
     private Optional<List<MergedCopy>> copyVersions(ResolvedEdit edit, Pointer origin) {
         FileSnapshot snapshot = edit.snapshot();
@@ -136,11 +130,10 @@ final class VersionMerger {
                 && (edit.edit() instanceof FileEdit.OfCanary
                         || findMoves(snapshot, lock).isEmpty())) return Optional.empty();
         Document next = parseNext(edit).orElse(null);
-        Document base = next == null ? null : parse(snapshot, origin.stable()).orElse(null);
-        if (next == null || base == null) return Optional.empty();
-        FileCopier copier = new FileCopier(edit, origin, base, next);
+        if (next == null) return Optional.empty();
+        FileCopier copier = new FileCopier(edit, snapshot.readLayers(origin), next);
         if (lock != null && !copier.copyRollout(lock)) return Optional.empty();
-        if (canariesFollow()) origin.gray().forEach(copier::copyRule);
+        if (parts.validator.canariesFollow()) origin.gray().forEach(copier::copyRule);
         return Optional.of(copier.copies);
     }
 
@@ -158,30 +151,13 @@ final class VersionMerger {
     private static Optional<Document> parseNext(ResolvedEdit edit) {
         FileSnapshot snapshot = edit.snapshot();
         if (edit.edit() instanceof FileEdit.ReleaseCanary canary)
-            return parse(
-                    snapshot,
-                    FilePlanner.rule(edit.file(), snapshot.present(), canary.ruleName())
-                            .release());
-        NextContent content = edit.content();
-        return content == null || edit.edit() instanceof FileEdit.OfCanary
+            return Optional.of(snapshot.parse(
+                    snapshot.readRelease(FilePlanner.rule(edit.file(), snapshot.present(), canary.ruleName())
+                            .release())));
+        if (edit.restored() != null) return Optional.of(snapshot.parse(edit.restored()));
+        return edit.edit() instanceof FileEdit.OfCanary
                 ? Optional.empty()
-                : tryParsing(content::parse);
-    }
-
-    /** Returns the content of a release; empty for 0, and for one that only earlier rules allowed. */
-    static Optional<Document> parse(FileSnapshot snapshot, long release) {
-        return release == 0
-                ? Optional.empty()
-                : tryParsing(() ->
-                        snapshot.readRelease(release).parse(snapshot.file().file(), NodeLimits.parsing()));
-    }
-
-    private static Optional<Document> tryParsing(Supplier<Document> parser) {
-        try {
-            return Optional.of(parser.get());
-        } catch (InvalidDocumentException e) {
-            return Optional.empty();
-        }
+                : edit.newContent().map(NextContent::parse);
     }
 
     private List<Compare> checkTogether(String version, Map<Coordinate, ResolvedEdit> copies) {
@@ -202,61 +178,52 @@ final class VersionMerger {
     private final class FileCopier {
         private final ResolvedEdit edit;
         private final FileSnapshot snapshot;
-        private final Pointer origin;
-        private final Document base;
+        private final FileLayers layers;
         private final Document next;
+        private final KeySet written;
         private final List<MergedCopy> copies = new ArrayList<>();
 
-        FileCopier(ResolvedEdit edit, Pointer origin, Document base, Document next) {
+        FileCopier(ResolvedEdit edit, FileLayers layers, Document next) {
             this.edit = edit;
             this.snapshot = edit.snapshot();
-            this.origin = origin;
-            this.base = base;
+            this.layers = layers;
             this.next = next;
+            this.written = layers.findChangedKeys(next).union(edit.edit().namedKeys());
         }
 
         /** Copies the side of a rollout that is not current. Returns false if the edit overlaps the rollout. */
         boolean copyRollout(RolloutLock lock) {
-            boolean switched = origin.stable() == lock.release();
-            long other = switched ? lock.former() : lock.release();
-            List<KeyEdit> named = edit.edit() instanceof FileEdit.EditKeys keys ? keys.keys() : List.of();
-            // Sending the current content is a decision about the rollout's keys, unless it repeats a merged write.
-            if (named.isEmpty()
-                    && next.bytes().equals(base.bytes())
-                    && findMoves(snapshot, lock)
-                            .orElseThrow()
-                            .contains(new FileMove(edit.file(), lock.former(), lock.release()))) return false;
-            if (parse(snapshot, other)
-                    .filter(side -> !KeyMerge.overlaps(base, next, named, side))
-                    .isEmpty()) return false;
-            Optional<MergedCopy> copy =
-                    copy(other, (switched ? "the rollback of rollout " : "rollout ") + lock.rollout());
+            FileLayers.Version rollout = layers.findRollout().orElseThrow();
+            if (rollout.keys().isWholeFile() || written.overlaps(rollout.keys()) || revertsRollout(lock)) return false;
+            Optional<MergedCopy> copy = copy(rollout);
             copy.ifPresent(copies::add);
             return copy.isPresent();
         }
 
-        /** Copies the release of a rule, both with and without the change of a rollout. */
-        void copyRule(GrayRule rule) {
-            if (edit.edit() instanceof FileEdit.OfCanary own && own.ruleName().equals(rule.name())) return;
-            Map<Long, String> sides = new TreeMap<>(Map.of(rule.release(), "canary rule " + rule.name()));
-            for (RolloutLock lock : origin.locks())
-                for (long each : List.of(lock.undo(rule.release()), lock.apply(rule.release())))
-                    sides.putIfAbsent(each, "canary rule " + rule.name() + " and rollout " + lock.rollout());
-            List<MergedCopy> made = new ArrayList<>();
-            sides.forEach((release, name) -> copy(release, name).ifPresent(made::add));
-            if (made.size() == sides.size()
-                    && made.stream()
-                            .anyMatch(each -> each.followsParent()
-                                    || !each.content()
-                                            .bytes()
-                                            .equals(each.source().text()))) copies.addAll(made);
+        /** A whole file that changes nothing can only be meant for the rollout's keys, unless it is the retry of a merged write. */
+        private boolean revertsRollout(RolloutLock lock) {
+            return written.isEmpty()
+                    && edit.newContent().isPresent()
+                    && next.bytes().equals(snapshot.readCurrentContent())
+                    && (plan.batch().metadata().has(Exemption.EMERGENCY)
+                            || findMoves(snapshot, lock)
+                                    .orElseThrow()
+                                    .contains(new FileMove(edit.file(), lock.former(), lock.release())));
         }
 
-        private Optional<MergedCopy> copy(long release, String version) {
-            Document target = parse(snapshot, release).orElse(null);
-            Bytes bytes =
-                    target == null ? null : KeyMerge.carry(base, next, target).orElse(null);
-            if (target == null || bytes == null) return Optional.empty();
+        /** Copies all versions of a rule, or none. */
+        void copyRule(GrayRule rule) {
+            if (edit.edit() instanceof FileEdit.OfCanary own && own.ruleName().equals(rule.name())) return;
+            List<FileLayers.Version> all = layers.listVersions(rule);
+            if (all.get(0).keys().isWholeFile()) return;
+            List<MergedCopy> made =
+                    all.stream().flatMap(each -> copy(each).stream()).toList();
+            if (made.size() == all.size() && made.stream().anyMatch(MergedCopy::isNeeded)) copies.addAll(made);
+        }
+
+        private Optional<MergedCopy> copy(FileLayers.Version version) {
+            Bytes bytes = layers.carry(version, next).map(Document::bytes).orElse(null);
+            if (bytes == null) return Optional.empty();
             RequestMemory.announce(3L * bytes.size());
             try {
                 copiedBytes += bytes.size();
@@ -264,16 +231,19 @@ final class VersionMerger {
                 NextContent content = new NextContent(edit.file(), next.format(), bytes, next.suppliedSecrets(), null);
                 Document document = content.parse();
                 TxnAttachments checked = parts.checker.check(snapshot, document, pending);
-                versions.computeIfAbsent(version, none -> new HashMap<>())
+                versions.computeIfAbsent(version.name(), none -> new HashMap<>())
                         .put(edit.file(), new ResolvedEdit(edit.edit(), snapshot, content));
+                boolean follows = plan.batch().metadata().kind() == ReleaseKind.TUNING
+                        || !written.overlaps(version.keys().union(KeySet.between(next, document)));
                 return Optional.of(new MergedCopy(
-                        snapshot.readRelease(release).release(),
-                        !KeyMerge.overlaps(base, next, List.of(), target),
+                        snapshot.readRelease(version.release()),
+                        version.ruleKeys(),
+                        follows,
                         new FilePlanner.Content(document),
                         checked));
             } catch (AttuneException e) {
                 if (mode == Mode.URGENT && e.code().retry() != ErrorCode.Retry.SAFE) return Optional.empty();
-                throw explain(version, e);
+                throw explain(version.name(), e);
             }
         }
     }

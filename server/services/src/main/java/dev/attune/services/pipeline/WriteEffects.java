@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -90,10 +91,11 @@ public final class WriteEffects {
                 warnings.add(each.describe() + (suggest && overlay ? " To include overlays, use --all-overlays." : ""));
                 if (overlay) suggest = false;
             }
-            for (DeclaredValues.Replacement each :
-                    declared.listReplaced(snapshot, move.before(), () -> snapshot.readRelease(move.after())
-                            .release()
-                            .text())) describeTuning(snapshot, each).ifPresent(warnings::add);
+            for (DeclaredValues.Replacement each : declared.listReplaced(
+                    snapshot,
+                    move.before(),
+                    () -> snapshot.readRelease(move.after()).release().text(),
+                    KeySet.of(named))) describeTuning(snapshot, each).ifPresent(warnings::add);
         }
         return warnings;
     }

@@ -29,6 +29,8 @@ import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.secrets.Secrets;
+import dev.attune.services.undo.LaterRollouts;
+import dev.attune.services.undo.RollbackIntent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,7 +63,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WritePipeline {
     private static final int SMALL_BATCH_FILES = 40;
-    private static final int NAMED_ROLLOUTS_MAX = 5;
 
     private final KeyspaceClient store;
     private final Transactions transactions;
@@ -93,7 +94,7 @@ public final class WritePipeline {
         this.effects = new WriteEffects(store, declared, instances);
         this.rolloutIndex = new RolloutIndexCache(store);
         this.validator = new EditValidator(store, checker, rolloutIndex);
-        this.merging = new VersionMerger.Parts(store, checker, validator, new RunningRollouts(store, rolloutIndex));
+        this.merging = new VersionMerger.Parts(checker, validator, new RunningRollouts(store, rolloutIndex));
         this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit, store::compatibilityLevel);
     }
 
@@ -178,7 +179,14 @@ public final class WritePipeline {
         List<Operation> records = new ArrayList<>();
         for (int i = 0; i < edits.size(); i++) {
             FileEdit edit = edits.get(i);
-            if (!(moves.get(i).plan() instanceof FilePlan.Unchanged))
+            if (!(moves.get(i).plan() instanceof FilePlan.Unchanged)
+                    || prepared.plan()
+                            .unwrap()
+                            .files()
+                            .get(i)
+                            .resolved()
+                            .findStoppedRelease()
+                            .isPresent())
                 records.add(audit.record(
                         metadata.author(),
                         edit.auditAction(),
@@ -266,7 +274,7 @@ public final class WritePipeline {
         // Where immediate is only the default strategy, a write ends no rollout that somebody has started.
         VersionMerger.Mode mode =
                 strategy == WriteStrategy.IMMEDIATE ? VersionMerger.Mode.URGENT : VersionMerger.Mode.ORDINARY;
-        Set<Long> replaced = new TreeSet<>();
+        Set<Long> replaced = findLaterRollouts(view, batch, false);
         while (true) {
             ReleaseGate.AdmittedPlan plan =
                     gate.admit(plan(view, batch, replaced, mode).requireValid());
@@ -274,25 +282,40 @@ public final class WritePipeline {
                     ? strategy
                     : plan.files().get(0).environment().delivery().strategyAt(compatibilityLevel());
             InstanceDelivery.Order order = new InstanceDelivery.Order(plan, chosen, change, Set.copyOf(replaced));
-            if (!order.isUrgent()) return delivery.prepare(view, order);
-            delivery.handOverOpenWrite(view, plan);
-            boolean endsMore = mode == VersionMerger.Mode.URGENT || plan.isUrgent()
-                    ? addOverlapping(plan, replaced)
-                    : replaced.addAll(delivery.findWritesInFlight(view, plan));
-            if (!endsMore) return delivery.prepare(view, order).warn(describeEnded(plan.environment(), replaced));
+            boolean endsMore = false;
+            if (order.isUrgent()) {
+                delivery.handOverOpenWrite(view, plan);
+                endsMore = mode == VersionMerger.Mode.URGENT || plan.isUrgent()
+                        ? replaced.addAll(findLaterRollouts(view, batch, true)) || addOverlapping(plan, replaced)
+                        : replaced.addAll(delivery.findWritesInFlight(view, plan));
+            }
+            if (!endsMore)
+                return delivery.prepare(view, order)
+                        .warn(RolloutWarnings.describe(plan.unwrap(), replaced))
+                        .warn(UndoneEmergencies.describe(store, plan.unwrap()));
         }
+    }
+
+    /** Returns the rollouts that a batch stops by going back before them, and those that are queued behind them. */
+    private Set<Long> findLaterRollouts(StoreView view, Batch batch, boolean urgent) {
+        Set<Long> later = new TreeSet<>();
+        for (FileEdit edit : batch.edits()) {
+            if (!(edit instanceof FileEdit.RollBack back) || !stopsRollouts(back, urgent)) continue;
+            FileSnapshot snapshot = FileSnapshot.read(view, settingsCache, edit.file());
+            if (later.addAll(LaterRollouts.find(snapshot, back.release(), back.intent())))
+                later.addAll(merging.rollouts().listQueued(List.of(snapshot)));
+        }
+        return later;
+    }
+
+    private boolean stopsRollouts(FileEdit.RollBack back, boolean urgent) {
+        return compatibilityLevel().enables(CompatibilityLevel.Behavior.ROLLBACKS_STOP_ROLLOUTS)
+                || (urgent && back.intent() instanceof RollbackIntent.ToRelease);
     }
 
     private boolean addOverlapping(ReleaseGate.AdmittedPlan plan, Set<Long> replaced) {
         return replaced.addAll(merging.rollouts().listQueued(plan.files()))
                 || replaced.addAll(plan.findRunningRollouts());
-    }
-
-    private static Optional<String> describeEnded(String environment, Set<Long> rollouts) {
-        return rollouts.stream()
-                .map(each -> "this write ended rollout " + each + " of " + environment)
-                .limit(NAMED_ROLLOUTS_MAX)
-                .reduce((one, other) -> one + "; " + other);
     }
 
     /** Works like {@link #prepare}, for writes that are never committed. No lock refuses a draft, whose release may be later or urgent. */
@@ -375,12 +398,13 @@ public final class WritePipeline {
 
     /** Fails unless a batch is valid and passes the gate. Does not wait for other writes. */
     public void requireAdmitted(StoreView view, Batch batch) {
-        admitWithoutWaiting(view, batch);
+        gate.admit(plan(view, batch, findLaterRollouts(view, batch, false), VersionMerger.Mode.ORDINARY)
+                .requireValid());
     }
 
     /** Returns the rollouts that an urgent release of a batch would end. */
     public Set<Long> findOverlappingRollouts(StoreView view, Batch batch) {
-        Set<Long> replaced = new TreeSet<>();
+        Set<Long> replaced = findLaterRollouts(view, batch, false);
         while (true) {
             Plan plan = plan(view, batch, replaced, VersionMerger.Mode.URGENT).requireValid();
             if (!addOverlapping(gate.admit(plan), replaced)) return replaced;

@@ -163,8 +163,12 @@ public final class WriteRecords {
         List<Edit> edits = new ArrayList<>();
         for (int i = 0; i < writes.moves().size(); i++) {
             PlannedWrites.Move move = writes.moves().get(i);
-            if (move.plan() instanceof FilePlan.Unchanged) continue;
             ResolvedEdit file = plan.files().get(i).resolved();
+            if (move.plan() instanceof FilePlan.Unchanged) {
+                file.findStoppedRelease()
+                        .ifPresent(stopped -> edits.add(new Edit(move.file(), Action.ROLLBACK, stopped, move.after())));
+                continue;
+            }
             edits.add(complete.apply(
                     file,
                     file.edit() instanceof FileEdit.OfCanary canary

@@ -5,6 +5,7 @@ import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.layers.KeySet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,10 +51,9 @@ final class WrittenKeys {
         return listDiffering(version.after, each -> !version.names.contains(each));
     }
 
-    /** Returns the differing keys that a version had already overridden before the write. */
-    List<String> listOverridden(Document version) {
-        Map<Name, String> values = listValues(version);
-        return listDiffering(values, each -> !Objects.equals(values.get(each), before.get(each)));
+    /** Returns the differing keys of a canary rule that will follow the write, except in the keys that it overrides. */
+    List<String> listOverridden(Document version, KeySet overridden) {
+        return listDiffering(listValues(version), each -> overridden.contains(each.profile, each.key));
     }
 
     private List<String> listDiffering(Map<Name, String> values, Predicate<Name> counts) {

@@ -133,11 +133,6 @@ public final class RolloutOperations {
         return started.record;
     }
 
-    /** See {@link WritePipeline#rebase}. */
-    List<FileEdit> rebase(List<FileEdit> edits) {
-        return pipeline.rebase(edits);
-    }
-
     /** Returns the warnings about the rollbacks among these edits. */
     Optional<String> describeRollbacks(List<FileEdit> edits, String who) {
         return pipeline.describeRollbacks(

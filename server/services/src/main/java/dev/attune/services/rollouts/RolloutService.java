@@ -48,8 +48,8 @@ public final class RolloutService {
     }
 
     /**
-     * Returns the files of a committed rollout to their former releases, by a new rollout. Deleting a file that the rollout
-     * created needs the permissions of a deletion. Fails with {@code CONFLICT} if a file has changed since.
+     * Undoes the keys of a committed rollout, by a new rollout. Deleting a file that the rollout
+     * created needs the permissions of a deletion. Fails with {@code CONFLICT} if one of them has changed since.
      *
      * @param strategy null for the default of the environment
      */
@@ -64,9 +64,9 @@ public final class RolloutService {
         RolloutRequest how = new RolloutRequestReader(
                         new StartRolloutRequest(null, null, word, null, null, null, null, null, null, null))
                 .toRequest(message);
-        List<FileEdit> edits = rollouts.rebase(rollout.record().plan().files().stream()
-                .map(RolloutService::reverse)
-                .toList());
+        List<FileEdit> edits = rollout.record().plan().files().stream()
+                .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
+                .toList();
         Optional<String> warning = describeRollbacks(caller, edits);
         return describe(
                 begin(
@@ -93,12 +93,6 @@ public final class RolloutService {
                         .filter(each -> caller.rights().allows(Verb.ROLLBACK, each.file()))
                         .toList(),
                 caller.name());
-    }
-
-    private static FileEdit reverse(FileMove move) {
-        return move.before() == 0
-                ? new FileEdit.Delete(move.file(), move.after(), false)
-                : new FileEdit.RollBack(move.file(), move.after(), move.before());
     }
 
     private RolloutRecord begin(Principal caller, String environment, RolloutRequest how, List<FileEdit> files) {

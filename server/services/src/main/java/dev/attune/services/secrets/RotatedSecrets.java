@@ -31,11 +31,18 @@ import java.util.function.UnaryOperator;
  */
 public record RotatedSecrets(List<String> names, StoredRelease kept) {
     public static RotatedSecrets between(Coordinate file, StoredRelease earlier, StoredRelease current) {
+        return between(file, earlier, current, name -> true);
+    }
+
+    /** Compares only the secrets with the selected names. */
+    public static RotatedSecrets between(
+            Coordinate file, StoredRelease earlier, StoredRelease current, Predicate<String> selected) {
         Map<String, String> then = nameSecrets(file, earlier);
         Map<String, String> now = nameSecrets(file, current);
         // A secret that has only moved, as in a list, is in both releases.
         Map<String, List<String>> gone = groupByName(then, now.keySet());
         Map<String, List<String>> fresh = groupByName(now, then.keySet());
+        fresh.keySet().removeIf(selected.negate());
         if (fresh.isEmpty()) return new RotatedSecrets(List.of(), earlier);
         Predicate<String> existed = selectNames(file, earlier);
         Map<String, String> replacements = new HashMap<>();
@@ -59,7 +66,7 @@ public record RotatedSecrets(List<String> names, StoredRelease kept) {
                 : copyKeys(file.file(), unpaired, current, earlier);
         return new RotatedSecrets(
                 names,
-                content.map(text -> withValues(earlier, rotate.apply(text), bindings))
+                content.map(text -> earlier.withText(rotate.apply(text)).withBindings(bindings))
                         .orElse(current));
     }
 
@@ -108,15 +115,5 @@ public record RotatedSecrets(List<String> names, StoredRelease kept) {
             if (e.code() == ErrorCode.OVERLOADED) throw e;
             return Optional.empty();
         }
-    }
-
-    private static StoredRelease withValues(StoredRelease stored, Bytes text, Map<String, String> bindings) {
-        return new StoredRelease(
-                stored.withText(text).release(),
-                bindings,
-                stored.fixed(),
-                stored.gray(),
-                stored.declaredFormat(),
-                stored.emergency());
     }
 }

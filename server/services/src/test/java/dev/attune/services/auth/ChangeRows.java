@@ -15,7 +15,7 @@ final class ChangeRows {
     private ChangeRows() {}
 
     static void addTo(ServiceMatrix matrix, TimeRollbackService service) {
-        RollbackScope scope = new RollbackScope("prod", "orders", 1, false, false, false);
+        RollbackScope scope = new RollbackScope("prod", "orders", 1, false, RollbackScope.Secrets.KEEP_ROTATED, false);
         var options = new TimeRollbackService.Options("", "", false, null);
         matrix.row("TimeRollbackService.preview/2", Set.of(Verb.READ), by -> service.preview(by, scope));
         matrix.row("TimeRollbackService.release/3", Set.of(Verb.ROLLBACK), by -> service.release(by, scope, options));

@@ -49,14 +49,14 @@ public final class RecordedClient {
     }
 
     /** Makes one call on some of these keys; gives it when it has ended, however it did. */
-    public CompletableFuture<RecordedCall> step(KeySet among) {
+    public CompletableFuture<RecordedCall> step(WorkloadKeys among) {
         if (!among.prefix().equals(prefix)) lastSeen.clear();
         prefix = among.prefix();
         return make(draw(among));
     }
 
     /** Reads all of these keys at one revision. */
-    public CompletableFuture<RecordedCall> readAll(KeySet among) {
+    public CompletableFuture<RecordedCall> readAll(WorkloadKeys among) {
         return make(ClientAction.range(among.keys()));
     }
 
@@ -72,7 +72,7 @@ public final class RecordedClient {
         });
     }
 
-    private ClientAction draw(KeySet among) {
+    private ClientAction draw(WorkloadKeys among) {
         List<String> all = among.keys();
         String key = all.get(random.nextInt(all.size()));
         String value = "c" + process + "-" + index;

@@ -28,7 +28,7 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 public final class RecordedLoad implements AutoCloseable {
     /** The fewer keys, the more calls meet. */
-    private static final KeySet KEYS = KeySet.of("e2e/", 50, 10);
+    private static final WorkloadKeys KEYS = WorkloadKeys.of("e2e/", 50, 10);
 
     private static final int CONNECTIONS = 4;
     private static final long PAUSE_MILLIS_MAX = 30;

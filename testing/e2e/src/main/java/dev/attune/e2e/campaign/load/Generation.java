@@ -1,6 +1,6 @@
 package dev.attune.e2e.campaign.load;
 
-import dev.attune.e2e.workload.KeySet;
+import dev.attune.e2e.workload.WorkloadKeys;
 import dev.attune.simulator.history.RecordedCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +16,12 @@ final class Generation {
     private static final int CALLS_MAX = KEYS * 200;
     private static final int DIGITS = 5;
 
-    private final KeySet keys;
+    private final WorkloadKeys keys;
     private final List<RecordedCall> calls = new ArrayList<>();
     private int begun;
 
     Generation(int number) {
-        keys = KeySet.of(prefix(number), KEYS, GROUP);
+        keys = WorkloadKeys.of(prefix(number), KEYS, GROUP);
     }
 
     private static String prefix(int number) {
@@ -33,7 +33,7 @@ final class Generation {
         return Integer.parseInt(key.substring(ROOT.length(), ROOT.length() + DIGITS));
     }
 
-    KeySet keys() {
+    WorkloadKeys keys() {
         return keys;
     }
 

@@ -1,8 +1,8 @@
 package dev.attune.e2e.campaign.load;
 
 import dev.attune.client.AttuneClient;
-import dev.attune.e2e.workload.KeySet;
 import dev.attune.e2e.workload.RecordedClient;
+import dev.attune.e2e.workload.WorkloadKeys;
 import dev.attune.simulator.history.Completion;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ final class KeyLoad {
     }
 
     /** The keys in use now. */
-    synchronized KeySet keys() {
+    synchronized WorkloadKeys keys() {
         return generations.get(generations.size() - 1).keys();
     }
 

@@ -3,8 +3,8 @@ package dev.attune.e2e.campaign.load;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.kv.Watch;
 import dev.attune.client.kv.WatchOptions;
-import dev.attune.e2e.workload.KeySet;
 import dev.attune.e2e.workload.RecordedWatch;
+import dev.attune.e2e.workload.WorkloadKeys;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.simulator.history.WatcherHistory;
@@ -22,7 +22,7 @@ final class WatchLoad {
     private static final int BEFORE_MAX = 4_000;
 
     private final List<AttuneClient> connections;
-    private final Supplier<KeySet> keys;
+    private final Supplier<WorkloadKeys> keys;
     private final LongSupplier head;
     private final Random random;
     private final List<WatcherHistory> histories = new ArrayList<>();
@@ -30,7 +30,7 @@ final class WatchLoad {
     private int opened;
 
     /** @param head a revision that was reached lately */
-    WatchLoad(List<AttuneClient> connections, Supplier<KeySet> keys, LongSupplier head, Random random) {
+    WatchLoad(List<AttuneClient> connections, Supplier<WorkloadKeys> keys, LongSupplier head, Random random) {
         this.connections = connections;
         this.keys = keys;
         this.head = head;
@@ -51,7 +51,7 @@ final class WatchLoad {
     }
 
     private void open(long untilNanos) {
-        KeySet among = keys.get();
+        WorkloadKeys among = keys.get();
         // One of sixteen sees every key; the others a group, so that recording them stays cheap.
         List<String> group = among.groups().get(random.nextInt(among.groups().size()));
         String first = group.get(0);

@@ -1,4 +1,4 @@
-package dev.attune.services.pipeline;
+package dev.attune.services.undo;
 
 import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.release.StoredRelease;
@@ -15,41 +15,27 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Names the secrets that a rollback changes, or keeps them. It compares ciphertexts, so it cannot confirm a guess. */
-final class RollbackSecrets {
+/** Names the secrets that a rollback changes. It compares ciphertexts, so it cannot confirm a guess. */
+public final class RollbackSecrets {
     private static final int NAMES_MAX = 5;
 
     private RollbackSecrets() {}
 
-    /** Returns the release that a rollback returns to, with the secrets that it keeps. */
-    static StoredRelease readTarget(FileSnapshot snapshot, FileEdit.RollBack back) {
-        return back.keepsSecrets() && snapshot.current() > 0
-                ? findRotated(snapshot, back).kept()
-                : snapshot.readRelease(back.release());
-    }
-
-    /** Returns whether the edit restores a secret that somebody else has replaced in the current release. */
-    static boolean undoesRotationByOther(ResolvedEdit edit, String who) {
-        FileSnapshot snapshot = edit.snapshot();
-        return edit.edit() instanceof FileEdit.RollBack back
-                && !back.keepsSecrets()
-                && snapshot.current() > 0
+    /** Returns whether the undo of the last write restores a secret that somebody else has replaced in it. */
+    public static boolean undoesRotationByOther(FileSnapshot snapshot, StoredRelease restored, String who) {
+        return snapshot.current() > 0
+                && !RotatedSecrets.between(snapshot.file(), restored, snapshot.readRelease(snapshot.current()))
+                        .names()
+                        .isEmpty()
                 && !CallerNames.isSame(
-                        snapshot.readRelease(snapshot.current()).release().author(), who)
-                && !findRotated(snapshot, back).names().isEmpty();
+                        RollbackHistory.findLastWrite(snapshot).release().author(), who);
     }
 
-    private static RotatedSecrets findRotated(FileSnapshot snapshot, FileEdit.RollBack back) {
-        return RotatedSecrets.between(
-                snapshot.file(), snapshot.readRelease(back.release()), snapshot.readRelease(snapshot.current()));
-    }
-
-    /** Returns a warning, unless the edit is no rollback or leaves the secrets as they are. */
-    static Optional<String> describe(ResolvedEdit edit) {
-        FileSnapshot snapshot = edit.snapshot();
-        if (!(edit.edit() instanceof FileEdit.RollBack back) || snapshot.current() == 0) return Optional.empty();
+    /** Returns a warning, unless the rollback leaves the secrets as they are. */
+    public static Optional<String> describe(FileSnapshot snapshot, StoredRelease restored) {
+        if (snapshot.current() == 0) return Optional.empty();
         Map<String, List<String>> now = listSecrets(snapshot, snapshot.readRelease(snapshot.current()));
-        Map<String, List<String>> then = listSecrets(snapshot, readTarget(snapshot, back));
+        Map<String, List<String>> then = listSecrets(snapshot, restored);
         List<String> changed = Stream.concat(now.keySet().stream(), then.keySet().stream())
                 .distinct()
                 .filter(name -> !Objects.equals(now.get(name), then.get(name)))
@@ -57,7 +43,7 @@ final class RollbackSecrets {
         if (changed.isEmpty()) return Optional.empty();
         String names = String.join(", ", changed.subList(0, Math.min(NAMES_MAX, changed.size())))
                 + (changed.size() > NAMES_MAX ? ", ..." : "");
-        return Optional.of("The rollback changes a secret of " + edit.file() + ": " + names + ".");
+        return Optional.of("The rollback changes a secret of " + snapshot.file() + ": " + names + ".");
     }
 
     /** Returns the ciphertexts of a release by their key or reference. In a file without keys, they go by the name of the file. */

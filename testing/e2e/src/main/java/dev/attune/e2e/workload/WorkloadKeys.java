@@ -11,19 +11,19 @@ import java.util.Locale;
  * @param keys in order; an even number
  * @param groups adjacent keys that are read together
  */
-public record KeySet(String prefix, List<String> keys, List<List<String>> groups) {
-    public KeySet {
+public record WorkloadKeys(String prefix, List<String> keys, List<List<String>> groups) {
+    public WorkloadKeys {
         keys = List.copyOf(keys);
         groups = List.copyOf(groups);
     }
 
     /** {@code count} keys below {@code prefix}, in groups of {@code group}. */
-    public static KeySet of(String prefix, int count, int group) {
+    public static WorkloadKeys of(String prefix, int count, int group) {
         List<String> keys = new ArrayList<>();
         for (int i = 0; i < count; i++) keys.add(String.format(Locale.ROOT, "%sk%03d", prefix, i));
         List<List<String>> groups = new ArrayList<>();
         for (int first = 0; first + group <= count; first += group)
             groups.add(List.copyOf(keys.subList(first, first + group)));
-        return new KeySet(prefix, keys, groups);
+        return new WorkloadKeys(prefix, keys, groups);
     }
 }

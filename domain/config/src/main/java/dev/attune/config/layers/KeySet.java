@@ -1,0 +1,130 @@
+package dev.attune.config.layers;
+
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.format.Document;
+import dev.attune.config.record.Excerpts;
+import dev.attune.model.wire.Decoder;
+import dev.attune.model.wire.Encoder;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of a write, a rollout or a canary rule. A list is one key, and so is a file without keys. Immutable. */
+public final class KeySet {
+    public static final KeySet NONE = new KeySet(Stream.empty());
+    public static final KeySet WHOLE_FILE = new KeySet(Stream.of(ScopedKey.ROOT));
+
+    private static final int NAMED_MAX = 5;
+    private static final int NAME_LENGTH_MAX = 200;
+
+    private final Set<ScopedKey> keys;
+
+    private KeySet(Stream<ScopedKey> keys) {
+        this.keys = keys.map(ScopedKey::toUnit).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Returns the keys in which two contents differ; the whole file if they cannot be compared by keys. */
+    public static KeySet between(Document one, Document other) {
+        if (one.format() == other.format() && one.bytes().equals(other.bytes())) return NONE;
+        if (!KeyedText.areComparable(one, other)) return WHOLE_FILE;
+        return KeyedText.attempt(() ->
+                        KeyedText.of(one).listDifferences(KeyedText.of(other).entries()))
+                .map(changed -> new KeySet(changed.stream()))
+                .orElse(WHOLE_FILE);
+    }
+
+    /** Returns the keys that these edits name, whether or not they change them. */
+    public static KeySet of(List<KeyEdit> edits) {
+        return new KeySet(
+                edits.stream().map(each -> new ScopedKey(Objects.requireNonNullElse(each.profile(), ""), each.key())));
+    }
+
+    public boolean isEmpty() {
+        return keys.isEmpty();
+    }
+
+    public boolean isWholeFile() {
+        return keys.contains(ScopedKey.ROOT);
+    }
+
+    /** Returns whether this set has a key of the document for all profiles. */
+    public boolean contains(String key) {
+        return contains("", key);
+    }
+
+    public boolean contains(String profile, String key) {
+        return contains(new ScopedKey(profile, key));
+    }
+
+    boolean contains(ScopedKey key) {
+        return isWholeFile() || keys.contains(key.toUnit());
+    }
+
+    public boolean overlaps(KeySet other) {
+        return !intersect(other).isEmpty();
+    }
+
+    public KeySet intersect(KeySet other) {
+        return isWholeFile() ? other : new KeySet(keys.stream().filter(other::contains));
+    }
+
+    public KeySet union(KeySet other) {
+        return new KeySet(Stream.concat(keys.stream(), other.keys.stream()));
+    }
+
+    public KeySet without(KeySet other) {
+        return new KeySet(keys.stream().filter(each -> !other.contains(each)));
+    }
+
+    /** Returns this set with those keys of a content that are above or below one of its own. Most formats cannot have both. */
+    public KeySet withRelatives(Document content) {
+        Set<ScopedKey> parents = keys.stream().flatMap(ScopedKey::listParents).collect(Collectors.toSet());
+        return union(new KeySet(content.documents().stream()
+                .flatMap(part -> part.keys().keySet().stream().map(key -> new ScopedKey(part.scope(), key).toUnit()))
+                .filter(each -> parents.contains(each) || each.listParents().anyMatch(keys::contains))));
+    }
+
+    /** Returns each key as {@code KEY} or {@code PROFILE:KEY}. The name of the whole file is empty. */
+    public List<String> names() {
+        return keys.stream()
+                .map(each -> each.profile().isEmpty() ? each.key() : each.profile() + ":" + each.key())
+                .toList();
+    }
+
+    public void write(Encoder out) {
+        out.varint(keys.size());
+        keys.forEach(each -> out.text(each.profile()).text(each.key()));
+    }
+
+    public static KeySet read(Decoder in) {
+        List<ScopedKey> keys = new ArrayList<>();
+        for (int left = in.count(2); left > 0; left--) keys.add(new ScopedKey(in.text(), in.text()));
+        return new KeySet(keys.stream());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof KeySet set && keys.equals(set.keys);
+    }
+
+    @Override
+    public int hashCode() {
+        return keys.hashCode();
+    }
+
+    /** Returns the first few names, for a message. */
+    @Override
+    public String toString() {
+        if (isWholeFile()) return "the content";
+        return names().stream()
+                        .limit(NAMED_MAX)
+                        .map(each -> Excerpts.truncate(each, NAME_LENGTH_MAX))
+                        .collect(Collectors.joining(", "))
+                + (keys.size() > NAMED_MAX ? " and " + (keys.size() - NAMED_MAX) + " more" : "");
+    }
+}

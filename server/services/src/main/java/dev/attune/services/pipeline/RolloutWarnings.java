@@ -1,0 +1,62 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.release.Exemption;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.config.ReleaseKind;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.StoreView;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells a writer which rollouts the write has ended, and which go on although it may have been meant to stop them. Blocks. */
+final class RolloutWarnings {
+    private static final int NAMED_MAX = 5;
+
+    private RolloutWarnings() {}
+
+    /** Returns the warning in ASCII. */
+    static Optional<String> describe(Plan plan, Set<Long> ended) {
+        if (ended.isEmpty() && plan.merged().isEmpty()) return Optional.empty();
+        FileSnapshot any = plan.files().get(0).snapshot();
+        Set<Long> unnamed = new HashSet<>(plan.merged());
+        return Stream.concat(
+                        ended.stream()
+                                .map(number ->
+                                        describeEnded(any.view(), any.file().environment(), number)),
+                        plan.files().stream()
+                                .filter(each -> mayMeanToStop(plan.batch().metadata(), each.resolved()))
+                                .map(Plan.PlannedEdit::snapshot)
+                                .filter(each -> unnamed.remove(
+                                        each.pointer().map(Pointer::findRollout).orElse(0L)))
+                                .map(RolloutWarnings::describeRunning))
+                .limit(NAMED_MAX)
+                .reduce((one, other) -> one + "; " + other)
+                .map(text -> text.replaceAll("[^ -~]", "?"));
+    }
+
+    private static boolean mayMeanToStop(ReleaseMetadata metadata, ResolvedEdit edit) {
+        return metadata.has(Exemption.EMERGENCY)
+                || metadata.kind() == ReleaseKind.ROLLBACK
+                || edit.edit() instanceof FileEdit.RollBack
+                || edit.edit() instanceof FileEdit.Put;
+    }
+
+    private static String describeEnded(StoreView view, String environment, long number) {
+        boolean restarted = RunningRollouts.listProgress(view, environment, number)
+                .anyMatch(each -> each.restarted() && each.state() != InstanceState.REVERTED);
+        return "this write ended rollout " + number + " of " + environment
+                + (restarted ? "; the instances that it has restarted keep its values until their next restart" : "");
+    }
+
+    private static String describeRunning(FileSnapshot snapshot) {
+        Pointer pointer = snapshot.present();
+        return "rollout " + pointer.findRollout() + " goes on, and changes "
+                + snapshot.readLayers(pointer).findRollout().orElseThrow().keys()
+                + " (to stop it, run: attune rollout abort " + snapshot.file().environment() + " "
+                + pointer.findRollout() + ")";
+    }
+}

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param outcome {@code accepted}, {@code rejected}, or {@code unchecked} if no instance of an affected application has voted
  * @param summary one sentence, which names the instance and its reason after a rejection
  * @param forecast what each changed key would do, warnings first. Null from an earlier node
- * @param gaps one sentence for each group of instances or keys that the forecast does not cover. Null from an earlier node
+ * @param gaps one sentence for each group of instances or keys that the forecast does not cover, and for each tuned value that would be
+ *     replaced. Null from an earlier node
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VoteResponse(String outcome, String summary, @Nullable List<Key> forecast, @Nullable List<String> gaps) {

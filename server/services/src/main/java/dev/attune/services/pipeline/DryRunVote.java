@@ -3,15 +3,25 @@ package dev.attune.services.pipeline;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.TunedKey;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.subscribe.ProposedWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The result of the instances' vote on content that is not published.
  *
  * @param summary one sentence, which names the instance and its reason after a rejection
- * @param gaps what the forecast does not cover
+ * @param gaps what the forecast does not cover, and other warnings
  */
 public record DryRunVote(Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<String> gaps) {
     public static final DryRunVote NO_VOTERS = unchecked("no voting instance reads these files");
@@ -26,6 +36,23 @@ public record DryRunVote(Outcome outcome, String summary, List<VoteResponse.Key>
 
     public static DryRunVote unchecked(String cause) {
         return new DryRunVote(Outcome.UNCHECKED, "not checked: " + cause, List.of(), List.of());
+    }
+
+    /** Returns this vote with a warning for each tuned value that the writes, planned at this revision, would replace. Blocks. */
+    public DryRunVote warnOfTunedValues(DeclaredValues declared, List<Operation> writes, long revision) {
+        ProposedWrite proposal = ProposedWrite.of(writes, revision);
+        List<String> warnings = new ArrayList<>(gaps);
+        for (Coordinate file : proposal.listFiles()) {
+            List<TunedKey> tuned = declared.findTuned(file, ReadLevel.atLeast(revision));
+            Optional<StoredRelease> next = proposal.findNextRelease(file);
+            if (tuned.isEmpty() || next.isEmpty()) continue;
+            Map<String, String> values = next.get().keys(file.file(), NodeLimits.parsing());
+            for (TunedKey each : tuned)
+                if (!each.tuned().equals(each.declared()) && !each.tuned().equals(values.get(each.key())))
+                    warnings.add("policy " + each.policy() + " has tuned " + each.key() + " of " + file + " to "
+                            + each.tuned() + ", and this change replaces that value");
+        }
+        return new DryRunVote(outcome, summary, forecast, warnings);
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */

@@ -348,7 +348,7 @@ public final class WritePipeline {
 
     /** Asks the instances about writes that were planned at this revision and will not be committed. */
     public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
-        return delivery.voteOnDryRun(environment, writes, revision);
+        return delivery.voteOnDryRun(environment, writes, revision).warnOfTunedValues(declared, writes, revision);
     }
 
     /** Returns the writes of a batch on the newest state, for a dry run or a caller that does not retry. */

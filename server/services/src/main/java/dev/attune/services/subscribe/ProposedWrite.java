@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,12 @@ public final class ProposedWrite {
 
     public List<Coordinate> listFiles() {
         return List.copyOf(pointers.keySet());
+    }
+
+    /** Returns the release that the write creates and makes current. */
+    public Optional<StoredRelease> findNextRelease(Coordinate file) {
+        return Optional.ofNullable(pointers.get(file))
+                .map(pointer -> releases.get(new ApplicationState.Held(file, pointer.stable())));
     }
 
     Map<Coordinate, Pointer> pointers() {

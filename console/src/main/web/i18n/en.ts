@@ -556,7 +556,9 @@ export const en = {
   closeRequest: "Close request",
   closeRequestEffect: "The request is closed, and nothing is released.",
   fedBySource: (source: string, path: string) =>
-    `This file was applied from ${path} in ${source}. The next "attune apply" from there overwrites edits that are made here.`,
+    `This file was applied from ${path} in ${source}. The next "attune apply" from there overwrites edits that are made here, except rollbacks and emergency releases.`,
+  rollbackKept: (keys: string) =>
+    `A rollback has changed ${keys}. Pipelines stop at this file until their source has the same value.`,
   emergencyKept: (keys: string) =>
     `An emergency release has changed ${keys}. Pipelines stop at this file until their source has the same value.`,
   overlayReplaces: "An overlay replaces the whole default file, and starts as a copy of it.",

@@ -97,7 +97,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
   );
 }
 
-/** Says that a pipeline feeds the file, and which emergency values it does not overwrite. */
+/** Says that a pipeline feeds the file, and which values it does not overwrite. */
 function SourceNotice({ file }: { file: Coordinate }) {
   const fed = useLive<FileSource>(`${filePath(file)}/source`, { cluster: file.cluster }, 30).value;
   return (
@@ -105,6 +105,9 @@ function SourceNotice({ file }: { file: Coordinate }) {
       {fed?.source && <Notice tone="active">{t.fedBySource(fed.source, fed.origin ?? file.file)}</Notice>}
       {fed && fed.emergencyKeys.length > 0 && (
         <Notice tone="warning">{t.emergencyKept(fed.emergencyKeys.join(", "))}</Notice>
+      )}
+      {fed?.source && fed.rollbackKeys && fed.rollbackKeys.length > 0 && (
+        <Notice tone="warning">{t.rollbackKept(fed.rollbackKeys.join(", "))}</Notice>
       )}
     </>
   );

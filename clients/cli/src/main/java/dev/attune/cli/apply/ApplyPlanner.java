@@ -156,19 +156,23 @@ public final class ApplyPlanner {
                 null,
                 settings,
                 ApiValues.emptyToNull(deleteSecrets),
-                emergencies.contains(path) ? ApiValues.emptyToNull(undoEmergency) : null,
+                findAllowedUndos(path),
                 omitSecrets ? true : null);
     }
 
-    private static DesiredFile deletion(String path) {
-        return new DesiredFile(path, null, null, null, null);
+    private DesiredFile deletion(String path) {
+        return new DesiredFile(path, null, null, null, null, null, findAllowedUndos(path), null);
+    }
+
+    private @Nullable List<String> findAllowedUndos(String path) {
+        return emergencies.contains(path) ? ApiValues.emptyToNull(undoEmergency) : null;
     }
 
     private void planDeletions(Map<String, ManagedPath> absent, PruneRule prune)
             throws IOException, InterruptedException {
         differing.forEach(each -> absent.remove(each.path()));
         for (PlannedFile each :
-                compare(absent.keySet().stream().map(ApplyPlanner::deletion).toList())) {
+                compare(absent.keySet().stream().map(this::deletion).toList())) {
             ManagedPath managed = Objects.requireNonNull(absent.get(each.path()));
             if (each.drift().kind() == DriftState.SAME) {
                 forget.add(each.path());

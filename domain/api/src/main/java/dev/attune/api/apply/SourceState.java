@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files that a source manages, and the IDs of the changes that it tracks.
  *
- * @param emergencies the paths of the environment's files with an emergency release or rollback that their source has not caught up with
+ * @param emergencies the paths of the environment's files with an emergency release, a rollback or a stopped rollout
+ *     that their source has not caught up with
  */
 public record SourceState(List<ManagedPath> files, List<String> changes, @Nullable List<String> emergencies) {}

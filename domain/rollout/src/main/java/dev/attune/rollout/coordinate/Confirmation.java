@@ -33,7 +33,7 @@ final class Confirmation {
         }
         String why = "no instance of " + String.join(", ", lost)
                 + " confirmed the release; those that accepted it crashed, hung or disconnected";
-        return Optional.of(Moves.back(rollout, why, input.nowMillis()));
+        return Optional.of(Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis()));
     }
 
     /** Returns the last transition, unless a confirmation is missing. Call it only when every target has responded. */
@@ -47,7 +47,11 @@ final class Confirmation {
                         .noneMatch(each -> each.progress().restarted());
         return Optional.of(
                 futile
-                        ? Moves.back(rollout, RolloutReasons.join("no instance was restarted", why), input.nowMillis())
+                        ? Moves.back(
+                                rollout,
+                                StopCause.INCONCLUSIVE,
+                                RolloutReasons.join("no instance was restarted", why),
+                                input.nowMillis())
                         : Moves.end(rollout, Phase.COMMITTED, why, input.nowMillis()));
     }
 

@@ -85,7 +85,7 @@ public final class Coordinator {
             }
             case ABORT -> {
                 require(!phase.isEnd() && !phase.isUndo(), record, "aborted");
-                yield back(rollout, command.formatReason("aborted"), nowMillis);
+                yield Moves.back(rollout, command.cause(), command.formatReason("aborted"), nowMillis);
             }
         };
     }
@@ -209,12 +209,23 @@ public final class Coordinator {
         if (record.phase().isUndo()) return Optional.empty();
         VerdictRecord verdict = around.verdict();
         Optional<String> failure = FleetRules.findFailure(rollout, overdue);
-        if (failure.isEmpty()
-                && record.phase() == Phase.STAGE
+        if (failure.isPresent())
+            return Optional.of(Moves.back(rollout, findCause(rollout), failure.get(), around.nowMillis()));
+        if (record.phase() == Phase.STAGE
                 && verdict != null
                 && verdict.at(record.step()) == VerdictRecord.Judgement.FAILED)
-            failure = Optional.of("judged: " + verdict.reason());
-        return failure.map(why -> back(rollout, why, around.nowMillis()));
+            return Optional.of(Moves.back(rollout, StopCause.GUARD, "judged: " + verdict.reason(), around.nowMillis()));
+        return Optional.empty();
+    }
+
+    private static StopCause findCause(Rollout rollout) {
+        List<InstanceState> states = rollout.targets().values().stream()
+                .map(Target::progress)
+                .filter(each -> !each.dropped() && !each.abstains())
+                .map(InstanceProgress::state)
+                .toList();
+        if (states.contains(InstanceState.FAILED)) return StopCause.FAILURE;
+        return states.contains(InstanceState.REJECTED) ? StopCause.REJECTION : StopCause.INCONCLUSIVE;
     }
 
     /** While another rollout restarts an instance, a new cohort would change its values, and make its new process restart again. */
@@ -316,8 +327,8 @@ public final class Coordinator {
         return Moves.switchFiles(rollout, voted ? "" : UNCHECKED, now);
     }
 
-    /** Returns the transition that aborts a rollout, or rolls it back if an instance may have used the release. */
+    /** Returns the transition that aborts or rolls back a rollout for a reason that says nothing about its release. */
     public static Transition back(Rollout rollout, String why, long nowMillis) {
-        return Moves.back(rollout, why, nowMillis);
+        return Moves.back(rollout, StopCause.INCONCLUSIVE, why, nowMillis);
     }
 }

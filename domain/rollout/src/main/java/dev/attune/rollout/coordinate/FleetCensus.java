@@ -48,7 +48,8 @@ public final class FleetCensus {
         public Optional<Transition> abortIfOverdue(RolloutRecord record, long waitedMillis, long nowMillis) {
             if (pending.isEmpty() || waitedMillis < DEADLINE_MILLIS) return Optional.empty();
             String why = "nodes did not list their instances in time: " + String.join(", ", pending);
-            return Optional.of(new Transition.Move(record.movedTo(Phase.ABORTING, why, nowMillis), List.of(), false));
+            return Optional.of(new Transition.Move(
+                    record.movedTo(Phase.ABORTING, why, nowMillis), List.of(), false, StopCause.INCONCLUSIVE));
         }
 
         /** Returns the targets of a rollout, or nothing while an instance could be left out of the vote. */

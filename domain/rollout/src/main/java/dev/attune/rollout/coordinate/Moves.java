@@ -51,20 +51,20 @@ final class Moves {
     }
 
     /** Returns the move that aborts a rollout, or rolls it back if an instance may have used the release. */
-    static Transition back(Rollout rollout, String why, long now) {
+    static Transition back(Rollout rollout, StopCause cause, String why, long now) {
         RolloutRecord record = withTargetCount(rollout);
         if (record.phase() == Phase.QUEUED || record.plan().onlyRestarts())
-            return new Transition.Move(record.movedTo(Phase.ABORTED, why, now), List.of(), false);
+            return new Transition.Move(record.movedTo(Phase.ABORTED, why, now), List.of(), false, cause);
         boolean switched = record.phase() == Phase.DO_COMMIT || record.plan().isPublished();
         if (!switched && record.phase() != Phase.STAGE)
-            return new Transition.Move(record.movedTo(Phase.ABORTING, why, now), List.of(), false);
+            return new Transition.Move(record.movedTo(Phase.ABORTING, why, now), List.of(), false, cause);
         List<PointerMove> pointers = new ArrayList<>();
         for (FileMove each : record.plan().files())
             pointers.add(PointerMove.ofAll(
                     new FilePointerState(each.file(), switched ? each.after() : each.before(), record.number()),
                     each.before(),
                     record.number()));
-        return new Transition.Move(record.movedTo(Phase.ROLLING_BACK, why, now), pointers, false);
+        return new Transition.Move(record.movedTo(Phase.ROLLING_BACK, why, now), pointers, false, cause);
     }
 
     /** Returns the move that ends a rollout and unlocks its files. */

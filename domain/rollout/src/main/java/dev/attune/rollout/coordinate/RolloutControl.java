@@ -5,8 +5,14 @@ package dev.attune.rollout.coordinate;
  *
  * @param author who issued the command
  * @param reason the author's explanation; may be empty
+ * @param cause the cause of an abort; other commands ignore it
  */
-public record RolloutControl(Kind kind, String author, String reason) {
+public record RolloutControl(Kind kind, String author, String reason, StopCause cause) {
+    /** Creates the command of a person. */
+    public RolloutControl(Kind kind, String author, String reason) {
+        this(kind, author, reason, StopCause.PERSON);
+    }
+
     /** The available commands. */
     public enum Kind {
         /** Stops a queued or progressive rollout from advancing. It can still roll back automatically. */

@@ -74,7 +74,8 @@ final class StageSequence {
 
     /** Pauses a stage that cannot be evaluated, so that an operator decides, unless the plan asks for a rollback (R10). */
     private Transition leaveUndecided(String why) {
-        if (plan.undecided() == Strategy.Progressive.Undecided.UNDO) return Moves.back(rollout, why, input.nowMillis());
+        if (plan.undecided() == Strategy.Progressive.Undecided.UNDO)
+            return Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
         return new Transition.Move(record.withPaused(true, why), List.of(), false);
     }
 

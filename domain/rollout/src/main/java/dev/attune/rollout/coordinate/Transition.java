@@ -10,6 +10,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.Target;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The coordinator's next action. Its transactions have no effect if the record was modified concurrently. */
 public sealed interface Transition {
@@ -67,8 +68,15 @@ public sealed interface Transition {
      *
      * @param pointers the updates of the files' pointers in the same transaction; may be empty
      * @param exact whether the move fails if any target has changed since it was read
+     * @param cause null unless this move starts an abort or a rollback
      */
-    record Move(RolloutRecord next, List<PointerMove> pointers, boolean exact) implements Transition {
+    record Move(RolloutRecord next, List<PointerMove> pointers, boolean exact, @Nullable StopCause cause)
+            implements Transition {
+        /** Creates a move that does not stop the rollout. */
+        public Move(RolloutRecord next, List<PointerMove> pointers, boolean exact) {
+            this(next, pointers, exact, null);
+        }
+
         public Move {
             pointers = List.copyOf(pointers);
         }

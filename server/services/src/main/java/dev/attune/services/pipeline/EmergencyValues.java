@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.diff.ProfileKeys;
+import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Format;
 import dev.attune.config.record.Excerpts;
@@ -26,9 +27,11 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +122,7 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
                         ? planned.exposures().get(0).content()
                         : planned.resolved().bytes());
         List<String> changed = findChangedKeys(file, before, after);
+        if (emergency && edit instanceof FileEdit.EditKeys named) changed = addNamedKeys(changed, named.keys(), after);
         if (changed.isEmpty()) return Optional.empty();
         if (!emergency && changed.size() * batch.edits().size() > ROLLBACK_KEYS_MAX) changed = List.of(file.file());
         String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
@@ -127,10 +131,23 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
                 .flatMap(stored -> decode(stored).entries.stream())
                 .filter(each -> isIn(each, before))
                 .collect(Collectors.toCollection(ArrayList::new));
-        changed.forEach(
-                key -> entries.add(new Entry(key, after.getOrDefault(key, ""), metadata.author(), reason, !emergency)));
+        for (String key : changed) {
+            entries.removeIf(each -> each.key.equals(key) && isIn(each, after));
+            entries.add(new Entry(key, after.getOrDefault(key, ""), metadata.author(), reason, !emergency));
+        }
         return Optional.of(
                 Operation.Put.of(key(file), Stored.encode(entries, after.isEmpty() ? metadata.author() : null)));
+    }
+
+    /** Whoever sets a key in an emergency depends on its value, even if that was current already. */
+    private static List<String> addNamedKeys(List<String> changed, List<KeyEdit> named, Map<String, String> after) {
+        Set<String> keys = new LinkedHashSet<>(changed);
+        for (KeyEdit each : named) {
+            String key =
+                    each.profile() == null || each.profile().isEmpty() ? each.key() : each.profile() + ":" + each.key();
+            if (keys.size() < KEYS_MAX && (each.value() == null || after.containsKey(key))) keys.add(key);
+        }
+        return List.copyOf(keys);
     }
 
     private static List<String> findChangedKeys(

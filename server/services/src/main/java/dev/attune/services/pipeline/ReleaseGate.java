@@ -332,7 +332,7 @@ public final class ReleaseGate {
             }
             if (metadata().has(Exemption.EMERGENCY) && (!operations.isEmpty() || plan.stopsRollout()))
                 operations.addAll(recordEmergency(metadata(), moves));
-            if (!operations.isEmpty()) {
+            if (!operations.isEmpty() || metadata().has(Exemption.EMERGENCY)) {
                 plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())
                         .ifPresent(operations::add));
             }

@@ -20,6 +20,7 @@ import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.FilePointerState;
 import dev.attune.rollout.coordinate.PointerMove;
 import dev.attune.rollout.coordinate.RolloutControl;
+import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceRef;
@@ -32,8 +33,10 @@ import dev.attune.rollout.rules.FleetTally;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.RolloutScanner;
 import dev.attune.services.outcomes.WriteResults;
+import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.store.StagedTxn;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -111,7 +114,8 @@ final class TransitionWriter {
             var abort = new RolloutControl(
                     RolloutControl.Kind.ABORT,
                     "Attune",
-                    "the next stage is too large to store: " + refusal.getMessage());
+                    "the next stage is too large to store: " + refusal.getMessage(),
+                    StopCause.INCONCLUSIVE);
             return execute(rollout, Coordinator.command(rollout, abort, clock.millis()), "rollout");
         }
     }
@@ -162,6 +166,11 @@ final class TransitionWriter {
             records.addAll(audit.recordFiles(next.plan().author(), next, describeMove(rollout.record(), next)));
         if (next.phase().isEnd())
             WriteResults.planEnd(reads, next, FleetTally.of(rollout)).ifPresent(records::add);
+        if (move.cause() != null && move.cause().blocksRetry())
+            records.addAll(new Transactions(reads)
+                    .read(
+                            ReadLevel.atLeast(rollout.recordRevision()),
+                            view -> StoppedValues.planRecords(view, List.of(next))));
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);

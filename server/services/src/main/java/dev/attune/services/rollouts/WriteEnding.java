@@ -25,6 +25,7 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.pipeline.StoppedValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,7 +78,10 @@ final class WriteEnding {
                                 .withLock(pointer.findLock(number).orElseThrow().passTo(record.number())),
                 audit.millis())));
         ChangeCompletion.planReopening(view, record).ifPresent(parts::add);
-        if (failure.isPresent()) parts.add(recordEnd("rollout", record));
+        if (failure.isPresent()) {
+            parts.add(recordEnd("rollout", record));
+            parts.add(new Transition.Part(List.of(), StoppedValues.planRecords(view, List.of(record))));
+        }
         return join(parts);
     }
 
@@ -110,13 +114,17 @@ final class WriteEnding {
             StoreView view, ReleaseGate.AdmittedPlan plan, PlannedWrites writes, Set<Long> replaced) {
         List<Transition.Part> parts = new ArrayList<>();
         Set<Coordinate> files = new LinkedHashSet<>();
+        List<RolloutRecord> stopped = new ArrayList<>();
         for (long number : replaced) {
             KeyValue stored =
                     view.get(RolloutKeys.record(plan.environment(), number)).orElseThrow(view::outdated);
             RolloutRecord running = RolloutRecordCodec.decodeRecord(stored.value());
             if (running.phase() != Phase.QUEUED) running.plan().files().forEach(each -> files.add(each.file()));
-            parts.add(planEnd(view, plan, stored));
+            RolloutRecord ended = toReplaced(view, running, plan.metadata().author());
+            parts.add(planEnd(stored, ended, plan.metadata().author()));
+            if (!running.phase().isUndo()) stopped.add(ended);
         }
+        parts.add(new Transition.Part(List.of(), StoppedValues.planRecords(view, stopped)));
         Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
         writes.moves().forEach(each -> urgent.put(each.file(), each));
         for (Coordinate file : files) {
@@ -142,19 +150,20 @@ final class WriteEnding {
         return any ? "; the instances that it has restarted keep its values until their next restart" : "";
     }
 
-    private Transition.Part planEnd(StoreView view, ReleaseGate.AdmittedPlan plan, KeyValue stored) {
-        Bytes key = stored.key();
-        RolloutRecord running = RolloutRecordCodec.decodeRecord(stored.value());
+    private RolloutRecord toReplaced(StoreView view, RolloutRecord running, String author) {
         boolean used = running.plan().isPublished()
                 || running.phase() == Phase.STAGE
                 || running.phase() == Phase.DO_COMMIT
                 || running.phase() == Phase.ROLLING_BACK;
-        String author = plan.metadata().author();
-        RolloutRecord ended = running.movedTo(
+        return running.movedTo(
                 used ? Phase.ROLLED_BACK : Phase.ABORTED,
                 (running.phase().isUndo() ? running.reason() : "an urgent write by " + author + " replaced it")
                         + describeRestarted(view, running),
                 audit.millis());
+    }
+
+    private Transition.Part planEnd(KeyValue stored, RolloutRecord ended, String author) {
+        Bytes key = stored.key();
         List<Transition.Part> parts = new ArrayList<>();
         parts.add(new Transition.Part(
                 List.of(Compare.modRevisionIs(key, stored.modRevision())),

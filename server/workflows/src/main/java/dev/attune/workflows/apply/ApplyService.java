@@ -41,6 +41,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
@@ -52,6 +53,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The steps that make an environment match a source: compare, dry run, submit each change, update the source. A step holds no state
@@ -107,14 +109,17 @@ public final class ApplyService {
         return new SourceState(
                 files,
                 tracked.stream().map(SourceChanges.Tracked::id).toList(),
-                EmergencyValues.list(store, source.environment(), ReadLevel.STALE).keySet().stream()
+                Stream.concat(
+                                EmergencyValues.list(store, source.environment(), ReadLevel.STALE).keySet().stream(),
+                                StoppedValues.listFiles(store, source.environment()).stream())
+                        .distinct()
                         .filter(file -> caller.rights().allows(Verb.READ, file))
                         .map(file -> file.application() + "/" + file.cluster() + "/" + file.file())
                         .sorted()
                         .toList());
     }
 
-    /** Returns the source that manages a file, and its protected emergency values. */
+    /** Returns the source that manages a file, and the values that it must not overwrite. */
     public FileSource findSource(Principal caller, Coordinate file) {
         caller.require(file, Verb.READ);
         ManagedFile managed = ManagedFile.decode(
@@ -131,11 +136,16 @@ public final class ApplyService {
         return new FileSource(
                 ApiValues.emptyToNull(managed.source()),
                 ApiValues.emptyToNull(managed.origin()),
-                entries.stream()
-                        .filter(each -> !each.rollback())
-                        .map(EmergencyValues.Entry::key)
-                        .distinct()
-                        .toList());
+                listKeys(entries, false),
+                listKeys(entries, true));
+    }
+
+    private static List<String> listKeys(List<EmergencyValues.Entry> entries, boolean rollback) {
+        return entries.stream()
+                .filter(each -> each.rollback() == rollback)
+                .map(EmergencyValues.Entry::key)
+                .distinct()
+                .toList();
     }
 
     /** Compares files with their current releases. Writes nothing. */
@@ -216,14 +226,16 @@ public final class ApplyService {
         caller.require(List.of(Verb.EDIT), source.environment(), "", "");
         request.changes().forEach(each -> requireCount(each, Change.FILES_MAX));
         EnvironmentSettings rules = settings.environment(caller, source.environment());
-        if (rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE)
-            return DryRunVote.unchecked("the environment's strategy is immediate")
-                    .toResponse(caller, source.environment());
         ReadLevel level = catchUp(source);
         ApplyDryRun dryRun = startDryRun(caller, source, request, level);
         dryRun.run(request.changes());
-        return pipeline.voteOnDryRun(source.environment(), dryRun.listWrites(), Math.max(1, level.minRevision()))
-                .toResponse(caller, source.environment());
+        List<Operation> writes = dryRun.listWrites();
+        long revision = Math.max(1, level.minRevision());
+        DryRunVote vote = rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE
+                ? DryRunVote.unchecked("the environment's strategy is immediate")
+                        .warnOfTunedValues(declared, writes, revision)
+                : pipeline.voteOnDryRun(source.environment(), writes, revision);
+        return vote.toResponse(caller, source.environment());
     }
 
     private ApplyDryRun startDryRun(Principal caller, SourceRef source, DryRunRequest request, ReadLevel level) {
@@ -264,7 +276,7 @@ public final class ApplyService {
                 : changes.submit(caller, source, request, files, rules.approvals() > 0);
         for (PreparedFile each : prepared) {
             if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
-            preparer.settleEmergency(each);
+            preparer.endProtection(each);
             declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
         }
         return submitted;
@@ -297,6 +309,9 @@ public final class ApplyService {
         EmergencyValues.list(store, source.environment(), ReadLevel.STALE).forEach((file, emergency) -> {
             if (origins.getOrDefault(file, Optional.empty()).isPresent()) emergency.settleAll(store);
         });
+        for (Coordinate file : StoppedValues.listFiles(store, source.environment()))
+            if (origins.getOrDefault(file, Optional.empty()).isPresent())
+                StoppedValues.read(store, file).forget(store);
         return new WithdrawnChanges(withdrawn);
     }
 

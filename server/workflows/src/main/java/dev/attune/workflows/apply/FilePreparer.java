@@ -31,6 +31,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
@@ -62,6 +63,7 @@ final class FilePreparer {
     private final SourceRef source;
     private final String from;
     private final Map<Coordinate, EmergencyValues> emergencies;
+    private final Map<Coordinate, StoppedValues> stopped = new HashMap<>();
     // The releases that each rollout started with.
     private final Map<Long, Map<Coordinate, Long>> rollouts = new HashMap<>();
     private long currentBytes;
@@ -103,9 +105,11 @@ final class FilePreparer {
         List<Bytes> keys = List.of(
                 FileKeys.pointer(file),
                 FileSettings.key(file.environment(), file.application(), file.file()),
-                ManagedFile.key(file));
+                ManagedFile.key(file),
+                StoppedValues.key(file));
         List<KeyValue> found = reads.keys(keys, level);
         addedBytes += measure(found.get(1)) + 3 * measure(found.get(2));
+        if (found.get(3) != null) stopped.put(file, StoppedValues.decode(file, found.get(3)));
         Optional<Pointer> pointer = Optional.ofNullable(found.get(0)).map(Pointer::decode);
         FileSettings settings = Optional.ofNullable(found.get(1))
                 .map(each -> FileSettings.decode(each.value()))
@@ -198,7 +202,11 @@ final class FilePreparer {
             DriftState state = stored.locks.stream().anyMatch(each -> each.release() == 0)
                     ? DriftState.RELEASING
                     : DriftState.DELETED;
-            return result.apply(base == 0 && stored.locks.isEmpty() ? DriftState.SAME : state, given);
+            PreparedFile deletion = result.apply(base == 0 && stored.locks.isEmpty() ? DriftState.SAME : state, given);
+            return deletion.needsRelease() && deletion.source().equals(source.name())
+                    ? deletion.with(new PreparedFile.Effects(
+                            checkStopped(deletion, format).stream().toList(), List.of(), List.of()))
+                    : deletion;
         }
         boolean sameFormat = stored.current
                 .filter(each -> each.formatOf(file.file()) == format)
@@ -228,7 +236,7 @@ final class FilePreparer {
         return changed.with(findEffects(changed, format, transfer));
     }
 
-    /** Fails if the content undoes an emergency release without permission. A file without an origin is only being validated. */
+    /** Fails if the content undoes an emergency release or repeats a stopped value without permission. A file without an origin is only being validated. */
     private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
         List<String> warnings = new ArrayList<>();
         EmergencyValues emergency = emergencies.get(file.file());
@@ -241,14 +249,37 @@ final class FilePreparer {
                             ApiValues.orEmpty(file.desired().undoEmergency()),
                             pipeline.compatibilityLevel())
                     .ifPresent(warnings::add);
+        if (file.desired().origin() != null) checkStopped(file, format).ifPresent(warnings::add);
         transfer.describeUnset().ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add("copies secrets of " + from + ": " + String.join(", ", transfer.copied()));
         return PreparedFile.Effects.of(warnings, transfer);
     }
 
-    /** Ends the protection of the emergency values that the source has too. */
-    void settleEmergency(PreparedFile file) {
+    private Optional<String> checkStopped(PreparedFile file, Format format) {
+        StoppedValues values = stopped.get(file.file());
+        if (values == null) return Optional.empty();
+        Bytes content = file.content();
+        // Each run encrypts a secret anew, so its digest matches only with the ciphertext that was stopped.
+        if (!file.secrets().supplied().isEmpty())
+            for (StoppedValues.Stop each : values.stops())
+                content = file.secrets().reuse(content, toText(readRelease(file.file(), each.release())));
+        return values.checkRepeat(
+                format,
+                file.base() == 0 ? null : file.current(),
+                file.state() == DriftState.DELETED ? null : content,
+                ApiValues.orEmpty(file.desired().undoEmergency()),
+                pipeline.compatibilityLevel());
+    }
+
+    private static Bytes toText(Optional<StoredRelease> release) {
+        return release.map(each -> each.release().text()).orElse(Bytes.EMPTY);
+    }
+
+    /** Forgets the stopped values of a submitted file, and the emergency values that the source has too. */
+    void endProtection(PreparedFile file) {
+        StoppedValues values = stopped.get(file.file());
+        if (values != null) values.forget(reads);
         EmergencyValues emergency = emergencies.get(file.file());
         if (emergency != null && file.desired().origin() != null)
             emergency.settle(reads, file.settings().formatOf(file.file().file()), file.content());

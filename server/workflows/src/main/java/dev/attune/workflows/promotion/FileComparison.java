@@ -34,6 +34,7 @@ import dev.attune.services.files.TunedKey;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.workflows.promotion.FilePairReader.Side;
@@ -213,7 +214,7 @@ final class FileComparison {
      * @param namesFile whether the source of the request is this one file
      * @param copySecrets whether the values of secrets are copied although no key names them
      * @param emergency the protected values of the target; null for none
-     * @param undoEmergency the keys among them that may be undone
+     * @param undoEmergency the keys whose protected or stopped values may be overridden
      */
     record Selection(
             KeyPatterns keys,
@@ -221,6 +222,7 @@ final class FileComparison {
             boolean namesFile,
             boolean copySecrets,
             @Nullable EmergencyValues emergency,
+            StoppedValues stopped,
             List<String> undoEmergency,
             CompatibilityLevel level) {}
 
@@ -303,6 +305,15 @@ final class FileComparison {
                             selection.undoEmergency,
                             selection.level)
                     .ifPresent(warnings::add);
+        selection
+                .stopped
+                .checkRepeat(
+                        content.format(),
+                        to == null ? null : current,
+                        put.content(),
+                        selection.undoEmergency,
+                        selection.level)
+                .ifPresent(warnings::add);
         transfer.describeUnset().ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add(

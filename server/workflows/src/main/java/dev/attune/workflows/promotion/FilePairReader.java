@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -78,6 +79,16 @@ final class FilePairReader {
             visitor.accept(from, to);
         }
         return all.size();
+    }
+
+    /** Returns the current release of a file, from this node's state. */
+    Optional<FileView> findCurrent(Principal caller, Coordinate file) {
+        try {
+            return Optional.of(files.read(caller, file, ReadLevel.STALE));
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) throw e;
+            return Optional.empty();
+        }
     }
 
     /** Returns the pointers of an environment by the address in the target, and sets the revision of that read. */

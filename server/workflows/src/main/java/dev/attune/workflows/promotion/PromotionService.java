@@ -31,6 +31,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.secrets.SecretReadLog;
@@ -42,6 +43,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -111,7 +113,10 @@ public final class PromotionService {
         validate(request);
         Map<Coordinate, EmergencyValues> emergencies = EmergencyValues.list(store, environment, ReadLevel.LINEARIZABLE);
         PromotionPlan plan = plan(caller, scope, request, emergencies);
-        if (!"dry-run".equals(request.mode())) emergencies.values().forEach(each -> settle(caller, scope, each));
+        if (!"dry-run".equals(request.mode())) {
+            emergencies.values().forEach(each -> settle(caller, scope, each));
+            StoppedValues.listFiles(store, environment).forEach(each -> forgetStopped(caller, scope, each));
+        }
         return execute(caller, plan, request);
     }
 
@@ -130,8 +135,10 @@ public final class PromotionService {
             FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
             unmatched.removeIf(comparison::hasKey);
             if (comparison.kind() == DifferenceKind.EQUAL) return;
-            FileComparison.Plan plan =
-                    planFile(comparison, target.file(), select(request, emergencies.get(target.file())));
+            FileComparison.Plan plan = planFile(
+                    comparison,
+                    target.file(),
+                    select(request, emergencies.get(target.file()), StoppedValues.read(store, target.file())));
             if (plan.put() != null) {
                 caller.require(target.file(), Verb.EDIT);
                 requireAccepted(caller, source, request);
@@ -169,7 +176,8 @@ public final class PromotionService {
                 Digests.sha256(Bytes.utf8(basis.toString())));
     }
 
-    private FileComparison.Selection select(PromoteRequest request, @Nullable EmergencyValues emergency) {
+    private FileComparison.Selection select(
+            PromoteRequest request, @Nullable EmergencyValues emergency, StoppedValues stopped) {
         CompatibilityLevel level = pipeline.compatibilityLevel();
         return new FileComparison.Selection(
                 new KeyPatterns(orEmpty(request.keys())),
@@ -177,23 +185,39 @@ public final class PromotionService {
                 !orEmpty(request.file()).isEmpty(),
                 Boolean.TRUE.equals(request.copySecrets()) || !level.enables(CompatibilityLevel.Behavior.SECRETS_STAY),
                 emergency,
+                stopped,
                 orEmpty(request.undoEmergency()),
                 level);
     }
 
     /** Ends the protection of the emergency values that the source has too. */
     private void settle(Principal caller, PromotionScope scope, EmergencyValues emergency) {
-        Coordinate source = scope.toSource(emergency.file());
-        if (!scope.includes(source)
-                || !caller.rights().allows(Verb.EDIT, emergency.file())
-                || !caller.rights().allows(Verb.READ, source)) return;
-        try {
-            FileView view = files.read(caller, source, ReadLevel.STALE);
-            emergency.settle(store, view.format(), view.release().text());
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.NOT_FOUND) throw e;
-            emergency.settle(store, Format.BINARY, null);
-        }
+        if (!maySettle(caller, scope, emergency.file())) return;
+        Optional<FileView> source = reader.findCurrent(caller, scope.toSource(emergency.file()));
+        emergency.settle(
+                store,
+                source.map(FileView::format).orElse(Format.BINARY),
+                source.map(view -> view.release().text()).orElse(null));
+    }
+
+    /** Forgets the stopped values of a file once no promotion would repeat one, whichever keys it selects. */
+    private void forgetStopped(Principal caller, PromotionScope scope, Coordinate file) {
+        if (!maySettle(caller, scope, file)) return;
+        StoppedValues stopped = StoppedValues.read(store, file);
+        Bytes current = reader.findCurrent(caller, file)
+                .map(view -> view.release().text())
+                .orElse(null);
+        reader.findCurrent(caller, scope.toSource(file))
+                .filter(source -> stopped.findRepeated(
+                                source.format(), current, source.release().text())
+                        .isEmpty())
+                .ifPresent(source -> stopped.forget(store));
+    }
+
+    private static boolean maySettle(Principal caller, PromotionScope scope, Coordinate file) {
+        return scope.includes(file)
+                && caller.rights().allows(Verb.EDIT, file)
+                && caller.rights().allows(Verb.READ, scope.toSource(file));
     }
 
     /** A release can be current although its instances reject it, for example if none of them voted in time. */

@@ -15,7 +15,7 @@ public final class TransferOptions {
             names = {"--undo-emergency", "--undo-rollback"},
             paramLabel = "KEY",
             description =
-                    "Overwrite the value that an emergency release or a rollback gave this key; * for all. Repeatable.")
+                    "Release this key although an emergency release, a rollback or a stopped rollout protects it; * for all. Repeatable.")
     private List<String> undoEmergency = new ArrayList<>();
 
     public boolean copiesSecrets() {

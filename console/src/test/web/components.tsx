@@ -47,7 +47,7 @@ test("a guard's chart shows its absolute limit, or else the margin around the ba
   const limit = (metric: object) =>
     findGuardLimit(
       { guard: "g", verdict: "OK", points: 2, reason: "", metric: { expression: "", scale: "ratio", ...metric } },
-      [100, 300],
+      [9_000, 100, 100, 300],
     );
   equal(limit({ tolerated: 0.25 })?.value, 250);
   equal(limit({ tolerated: -0.5 })?.label, "Limit −50%");

@@ -69,14 +69,16 @@ function describeInterval(guard: Guard): string {
     : t.guardInterval(formatChange(guard, lower), formatChange(guard, upper));
 }
 
-/** Returns the guard's absolute limit, or else the mean of the reference values plus the margin. */
+/** Returns the guard's absolute limit, or else the median of the reference values plus the margin. */
 export function findGuardLimit(guard: Guard, reference: number[]): ChartProps["limit"] {
   const { expression, unit, limit, scale, tolerated } = guard.metric!;
   if (limit !== undefined) return { value: limit, label: `${t.limit} ${metricFormat(expression, unit)(limit)}` };
   if (tolerated === undefined || reference.length === 0) return undefined;
-  const mean = reference.reduce((sum, value) => sum + value) / reference.length;
+  const sorted = reference.toSorted((a, b) => a - b);
+  const middle = (sorted.length - 1) / 2;
+  const usual = (sorted[Math.floor(middle)]! + sorted[Math.ceil(middle)]!) / 2;
   return {
-    value: scale === "plain" ? mean + tolerated : mean * (1 + tolerated),
+    value: scale === "plain" ? usual + tolerated : usual * (1 + tolerated),
     label: `${t.limit} ${formatChange(guard, tolerated)}`,
   };
 }

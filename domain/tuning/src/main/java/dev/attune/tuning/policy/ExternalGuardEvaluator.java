@@ -156,10 +156,13 @@ record ExternalGuardEvaluator(
         Guard guard = spec.guard();
         int pairs = Math.min(RESULTS_TO_FAIL_MARGIN, Math.min(results.size(), reference.size()));
         int worse = 0;
+        boolean isLatestWorse = false;
         for (int i = 0; i < pairs; i++) {
             double base = reference.get(i).value();
             double allowed = guard.scale() == Guard.Scale.RATIO ? guard.margin() * Math.abs(base) : guard.margin();
-            if (guard.worse().sign() * (results.get(i).value() - base) > allowed) worse++;
+            if (!(guard.worse().sign() * (results.get(i).value() - base) > allowed)) continue;
+            worse++;
+            isLatestWorse |= i == 0;
         }
         double value = results.get(0).value();
         double base = reference.get(0).value();
@@ -168,7 +171,7 @@ record ExternalGuardEvaluator(
         if (worse == RESULTS_TO_FAIL_MARGIN)
             return verdict(
                     spec, Verdict.REGRESSION, difference, results.size(), values + ", worse by more than the margin");
-        return worse * 2 >= pairs
+        return isLatestWorse || worse * 2 >= pairs
                 ? verdict(
                         spec,
                         Verdict.INCONCLUSIVE,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Measures what a guard compares, for the canaries and for the baseline. The values are for charts, not for verdicts. Not thread-safe. */
 public final class GuardSampler {
@@ -65,8 +66,18 @@ public final class GuardSampler {
         if (metrics == null || !(guard instanceof GuardSpec.Http http)) return Double.NaN;
         return http.aspect() == GuardSpec.Http.Aspect.THROUGHPUT
                 ? measureRate(metrics.all(), instances, end)
-                : sum(query.totals(metrics.seconds())::sum, instances, end)
-                        / sum(query.totals(metrics.succeeded())::count, instances, end);
+                : measureLatency(metrics, instances, end);
+    }
+
+    /** Gives both groups the same mix of routes, as the guard does. */
+    private double measureLatency(HttpMetrics metrics, List<String> instances, long end) {
+        long[] ends = IntStream.range(0, WINDOW_STEPS)
+                .mapToLong(step -> end - query.steps().times(step))
+                .toArray();
+        List<String> both = Stream.of(ComparisonSide.CANARY, ComparisonSide.BASELINE)
+                .flatMap(side -> stage.fleet().on(side).stream().limit(INSTANCES_MAX))
+                .toList();
+        return new RouteLatencies(query, metrics, both, ends).estimateSeconds(instances, ends);
     }
 
     /** Returns the events per second and instance. Instances without reports from before the window are left out. */

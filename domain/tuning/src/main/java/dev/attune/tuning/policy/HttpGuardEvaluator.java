@@ -4,12 +4,16 @@ import dev.attune.tuning.signal.Disturbances;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.StepTotals;
 import dev.attune.tuning.signal.Steps;
+import dev.attune.tuning.statistic.CountSeries;
 import dev.attune.tuning.statistic.InstanceShift;
+import dev.attune.tuning.statistic.Moments;
 import dev.attune.tuning.statistic.Points;
 import dev.attune.tuning.statistic.SequentialCounts;
 import dev.attune.tuning.statistic.SequentialCounts.Count;
+import dev.attune.tuning.verdict.GroupFigures;
 import dev.attune.tuning.verdict.Guard;
 import dev.attune.tuning.verdict.GuardVerdict;
+import dev.attune.tuning.verdict.PastIncidents;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +39,7 @@ record HttpGuardEvaluator(
         StageReadings.Change change,
         Disturbances disturbances) {
     private static final int STEPS_BEFORE = 18;
+    private static final int STEPS_LATEST = 3;
     private static final int STEPS_AFTER_MAX = 90;
     /** The level of one test at the margin. A harmless release is a whole margin away from it. */
     private static final double ALPHA = 0.005;
@@ -68,7 +73,7 @@ record HttpGuardEvaluator(
 
     /** Returns a result if the canaries work and the instances with the old release do not. */
     Optional<RepairDetector.Repair> findRepair(HttpMetrics metrics) {
-        return new RepairDetector(query, metrics, endsBefore(), endsAfter()).find(canaries, baseline);
+        return new RepairDetector(query, metrics, endsJustBefore(), endsAfter()).find(canaries, baseline);
     }
 
     /** With several routes, the plain mean is noisy. It still fails a release that makes a rare route much slower. */
@@ -77,6 +82,8 @@ record HttpGuardEvaluator(
         StepTotals requests = query.totals(metrics.succeeded());
         GuardVerdict plain = compareDurations(
                 guard,
+                "the mean duration",
+                1,
                 (id, end) -> requests.count(id, end) > 0
                         ? Math.max(RouteLatencies.SECONDS_MIN, seconds.sum(id, end) / requests.count(id, end))
                         : Double.NaN);
@@ -89,29 +96,53 @@ record HttpGuardEvaluator(
                         .toList(),
                 LongStream.concat(LongStream.of(endsBefore()), LongStream.of(endsAfter()))
                         .toArray());
-        return routes.hasSeveralRoutes() ? compareDurations(guard, routes::read) : plain;
+        return routes.hasSeveralRoutes()
+                ? compareDurations(
+                        guard, "the duration for the same mix of routes", routes.usualSeconds(), routes::read)
+                : plain;
     }
 
-    private GuardVerdict compareDurations(Guard guard, ToDoubleBiFunction<String, Long> duration) {
-        InstanceShift found = InstanceShift.estimate(
-                        readLatencies(canaries, duration), readLatencies(baseline, duration))
-                .orElse(null);
+    /** @param unitSeconds the unit of {@code duration} */
+    private GuardVerdict compareDurations(
+            Guard guard, String what, double unitSeconds, ToDoubleBiFunction<String, Long> duration) {
+        List<InstanceShift.Observed> own = readLatencies(guard, canaries, duration);
+        List<InstanceShift.Observed> others = readLatencies(guard, baseline, duration);
+        InstanceShift found = InstanceShift.estimate(own, others).orElse(null);
         if (found == null) return reportMissingData(guard);
         double allowed = StrictMath.log1p(guard.margin());
         double relative = StrictMath.expm1(found.shift());
-        String measured = describe("the mean duration", relative, guard, found.hasHistory());
+        String measured = GroupFigures.append(
+                describe(what, relative, guard, found.hasHistory()),
+                describeDuration(own.stream().map(InstanceShift.Observed::after), unitSeconds),
+                describeDuration(
+                        baseline.isEmpty()
+                                ? own.stream().map(InstanceShift.Observed::before)
+                                : others.stream().map(InstanceShift.Observed::after),
+                        unitSeconds),
+                !baseline.isEmpty());
         if (found.exceeds(allowed, ALPHA)) return verdict(guard, Verdict.REGRESSION, relative, measured);
         return found.shift() + (found.points() < POINTS_ENOUGH ? found.error() : 0) <= allowed
                 ? verdict(guard, Verdict.OK, relative, measured)
                 : verdict(guard, Verdict.INCONCLUSIVE, relative, measured + ", but this is not certain yet");
     }
 
+    private static String describeDuration(Stream<double[]> logarithms, double unitSeconds) {
+        double typical = Moments.mean(
+                Points.known(logarithms.mapToDouble(Moments::median).toArray()));
+        return GroupFigures.format(1_000 * unitSeconds * StrictMath.exp(typical), " ms");
+    }
+
     private List<InstanceShift.Observed> readLatencies(
-            List<String> instances, ToDoubleBiFunction<String, Long> duration) {
+            Guard guard, List<String> instances, ToDoubleBiFunction<String, Long> duration) {
+        long[] history = endsOfHistory();
+        long[] after = endsAfter();
         List<InstanceShift.Observed> observed = new ArrayList<>();
         for (String id : instances) {
-            LongToDoubleFunction logarithm = end -> StrictMath.log(duration.applyAsDouble(id, end));
-            observed.add(new InstanceShift.Observed(read(endsBefore(), logarithm), read(endsAfter(), logarithm)));
+            query.checkLimit();
+            LongToDoubleFunction own = end -> duration.applyAsDouble(id, end);
+            double[] calm = Points.known(PastIncidents.remove(guard, read(history, own), 2));
+            double[] before = Arrays.copyOfRange(calm, Math.max(0, calm.length - STEPS_BEFORE), calm.length);
+            observed.add(new InstanceShift.Observed(Points.logarithms(before), Points.logarithms(read(after, own))));
         }
         return observed;
     }
@@ -120,38 +151,40 @@ record HttpGuardEvaluator(
     private Optional<GuardVerdict> findRejections(Guard guard, HttpMetrics metrics) {
         StepTotals all = query.totals(metrics.all());
         StepTotals accepted = query.totals(metrics.accepted());
-        Count now = countRejected(all, accepted, canaries, endsAfter());
-        Count others = countRejected(all, accepted, baseline, endsAfter());
-        Count before = countRejected(all, accepted, canaries, endsBefore());
-        Count usual = others.exposure() == 0 || share(before) > share(others) ? before : others;
-        double limit = share(usual) + REJECTED_SHARE_MAX;
-        long steps = LongStream.of(endsAfter())
-                .filter(end -> share(countRejected(all, accepted, canaries, end)) > limit)
+        CountSeries own = readRejected(all, accepted, canaries, endsAfter());
+        CountSeries control = readRejected(all, accepted, baseline, endsAfter());
+        List<CountSeries.Incident> shared = control.findIncidents().stream()
+                .map(CountSeries.Incident::widen)
+                .toList();
+        Count now = own.without(shared).sum();
+        Count others = control.without(shared).sum();
+        Count before = readRejected(all, accepted, canaries, endsOfHistory()).sumCurrentState();
+        Count usual = others.exposure() == 0 || before.rate() > others.rate() ? before : others;
+        double limit = usual.rate() + REJECTED_SHARE_MAX;
+        // One stray response is tolerated.
+        if (!(now.events() - 1 > Math.max(limit, (1 + guard.margin()) * usual.rate()) * now.exposure()))
+            return Optional.empty();
+        long steps = own.without(shared).points().stream()
+                .filter(each -> each.rate() > limit)
                 .count();
-        if (!(share(now) > limit)
-                || !SequentialCounts.test(now, usual, guard.margin(), 1, 0, ALPHA)
-                        .regression()) return Optional.empty();
-        boolean persists = steps >= Math.max(REJECTING_STEPS_MIN, endsAfter().length / REJECTING_STEPS_DIVISOR);
+        boolean proven = steps >= Math.max(REJECTING_STEPS_MIN, own.size() / REJECTING_STEPS_DIVISOR)
+                && SequentialCounts.test(now, usual, guard.margin(), 1, 0, ALPHA)
+                        .regression();
         return Optional.of(verdict(
                 guard,
-                persists ? Verdict.REGRESSION : Verdict.INCONCLUSIVE,
-                (1 - share(now)) / (1 - share(usual)) - 1,
-                "the share of 4xx responses rose from " + Math.round(100 * share(usual)) + "% to "
-                        + Math.round(100 * share(now)) + "%"));
+                proven ? Verdict.REGRESSION : Verdict.INCONCLUSIVE,
+                (1 - now.rate()) / (1 - usual.rate()) - 1,
+                "the share of 4xx responses rose from " + Math.round(100 * usual.rate()) + "% to "
+                        + Math.round(100 * now.rate()) + "%"));
     }
 
-    private static Count countRejected(StepTotals all, StepTotals accepted, List<String> instances, long... ends) {
-        double requests = 0;
-        double others = 0;
-        for (String id : instances) {
-            requests += Arrays.stream(read(ends, end -> all.count(id, end))).sum();
-            others += Arrays.stream(read(ends, end -> accepted.count(id, end))).sum();
+    private static CountSeries readRejected(StepTotals all, StepTotals accepted, List<String> instances, long[] ends) {
+        List<Count> points = new ArrayList<>();
+        for (long end : ends) {
+            double requests = all.countAll(instances, end);
+            points.add(new Count(Math.max(0, requests - accepted.countAll(instances, end)), requests));
         }
-        return new Count(Math.max(0, requests - others), requests);
-    }
-
-    private static double share(Count count) {
-        return count.events() / count.exposure();
+        return new CountSeries(points);
     }
 
     private GuardVerdict evaluateThroughput(Guard guard, HttpMetrics metrics) {
@@ -169,14 +202,23 @@ record HttpGuardEvaluator(
             if (each.expected >= EXPECTED_MIN && each.actual <= STALL_SHARE * each.expected)
                 return verdict(
                         guard,
-                        observed >= stall ? Verdict.FAST_FAIL : Verdict.INCONCLUSIVE,
+                        observed >= stall
+                                        && StallDetector.keptServing(
+                                                requests,
+                                                baseline,
+                                                newest(
+                                                        endsAfter(),
+                                                        query.steps().count(stall)))
+                                ? Verdict.FAST_FAIL
+                                : Verdict.INCONCLUSIVE,
                         each.actual / each.expected - 1,
                         "the canaries stopped responding: they completed " + Math.round(each.actual)
                                 + " requests instead of about " + Math.round(each.expected)
                                 + " (4xx responses do not count)");
         double relative = all.actual / all.expected - 1;
         double least = (1 - guard.margin()) * all.expected;
-        String measured = describe("the rate of requests", relative, guard, all.hasHistory);
+        String measured = describe("the rate of requests", relative, guard, all.hasHistory) + ": "
+                + Math.round(all.actual) + " completed, " + Math.round(all.expected) + " expected";
         if (all.actual >= least) return verdict(guard, Verdict.OK, relative, measured);
         // Without a history the instances may always have had unequal shares, and without a baseline the load may have
         // fallen.
@@ -243,6 +285,23 @@ record HttpGuardEvaluator(
                 StageReadings.endsBefore(
                         change.beforeMillis(query.steps()), query.steps().millis(), disturbances),
                 STEPS_BEFORE);
+    }
+
+    /** Returns the undisturbed steps, and the latest ones. Those show whether an earlier rollout has ended an incident. */
+    private long[] endsOfHistory() {
+        long[] undisturbed = StageReadings.endsBefore(
+                change.beforeMillis(query.steps()), query.steps().millis(), disturbances);
+        return LongStream.concat(LongStream.of(undisturbed), LongStream.of(newest(endsJustBefore(), STEPS_LATEST)))
+                .distinct()
+                .sorted()
+                .toArray();
+    }
+
+    /** Includes the time of earlier rollouts, unless one was just rolled back. */
+    private long[] endsJustBefore() {
+        long last = change.beforeMillis(query.steps());
+        if (change.calmMillis() > last) return endsBefore();
+        return newest(StageReadings.endsBefore(last, query.steps().millis(), Disturbances.NONE), STEPS_BEFORE);
     }
 
     /** Leaves out the first step, whose report includes requests from before the change. */

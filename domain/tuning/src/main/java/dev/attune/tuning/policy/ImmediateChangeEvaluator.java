@@ -8,15 +8,16 @@ import dev.attune.tuning.signal.Reading;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SentMetrics;
 import dev.attune.tuning.signal.SignalQuery;
-import dev.attune.tuning.statistic.SequentialCounts;
-import dev.attune.tuning.statistic.SequentialCounts.Count;
 import dev.attune.tuning.verdict.BeforeAfter;
+import dev.attune.tuning.verdict.CountComparison;
 import dev.attune.tuning.verdict.Guard;
+import dev.attune.tuning.verdict.GuardEvidence;
 import dev.attune.tuning.verdict.GuardVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,7 +54,7 @@ public record ImmediateChangeEvaluator(SignalQuery query, Facts facts, long chan
                 verdicts.add(BeforeAfter.evaluate(
                         level.guard(), points(level.expression(), true), points(level.expression(), false)));
             } else if (each instanceof GuardSpec.Events events) {
-                verdicts.add(events(events, ALPHA / Math.max(1, critical)));
+                verdicts.add(events(events, change, ALPHA / Math.max(1, critical)));
             } else if (each instanceof GuardSpec.External external) {
                 verdicts.add(new ExternalGuardEvaluator(query, List.copyOf(query.instanceIds()), List.of(), change)
                         .evaluate(external));
@@ -79,64 +80,21 @@ public record ImmediateChangeEvaluator(SignalQuery query, Facts facts, long chan
     }
 
     /** Compares the events since the change with those before it. */
-    private GuardVerdict events(GuardSpec.Events spec, double alpha) {
+    private GuardVerdict events(GuardSpec.Events spec, StageReadings.Change change, double alpha) {
         Guard guard = spec.guard();
         long observed = Math.min(observedMillis(), POINTS_AFTER_MAX * pointMillis());
         if (observed < query.steps().millis())
             return GuardVerdict.of(guard, Verdict.INCONCLUSIVE, Double.NaN, 0, "too early");
-        Count after = count(spec, query.at(queryMillis(startMillis() + observed)), observed);
-        Count before = countBefore(spec);
+        Selector reported = Objects.requireNonNullElse(spec.exposure(), spec.events());
+        boolean covered = !query.increase(reported, observed).isMissing();
+        GuardEvidence.Counts counts =
+                new EventReadings(query, spec, change).read(List.copyOf(query.instanceIds()), List.of(), covered, 0);
         // An absolute limit needs no history.
-        if (after.exposure() > 0 && guard.breaks(after.events() / after.exposure()))
+        if (covered && guard.breaks(counts.canary().after().sum().rate()))
             return GuardVerdict.of(guard, Verdict.FAST_FAIL, Double.NaN, 1, "past the absolute limit");
-        if (after.exposure() <= 0 || before.exposure() <= 0)
+        if (!covered || counts.canary().before().countKnown() == 0)
             return GuardVerdict.of(guard, Verdict.INCONCLUSIVE, Double.NaN, 0, "there is not enough data");
-        SequentialCounts test =
-                SequentialCounts.test(after, before, guard.margin(), dispersion(spec.events()), 0, alpha);
-        int events = (int) Math.min(Integer.MAX_VALUE, after.events());
-        return test.regression()
-                ? GuardVerdict.of(
-                        guard,
-                        Verdict.REGRESSION,
-                        test.rateRatio() - 1,
-                        events,
-                        "more often than before (there is no control group)")
-                : GuardVerdict.of(
-                        guard,
-                        Verdict.OK,
-                        test.rateRatio() - 1,
-                        events,
-                        "as often as before (there is no control group)");
-    }
-
-    /** A share of events can be compared with a history of any length. A rate needs the whole window. */
-    private Count countBefore(GuardSpec.Events spec) {
-        SignalQuery then = query.at(queryMillis(startMillis()));
-        long window = POINTS_BEFORE * pointMillis();
-        Selector total = spec.exposure();
-        return total == null
-                ? count(spec, then, window)
-                : new Count(then.countObserved(spec.events(), window), then.countObserved(total, window));
-    }
-
-    private static Count count(GuardSpec.Events spec, SignalQuery at, long windowMillis) {
-        Selector exposure = spec.exposure();
-        Reading part = at.increase(spec.events(), windowMillis);
-        Reading whole = exposure == null ? part : at.increase(exposure, windowMillis);
-        if (whole.isMissing()) return new Count(0, 0);
-        double events = at.countObserved(spec.events(), windowMillis);
-        return new Count(events, exposure == null ? windowMillis / 1_000.0 : whole.value());
-    }
-
-    private double dispersion(Selector events) {
-        List<Double> minutes = new ArrayList<>();
-        for (int minute = 0; minute < POINTS_BEFORE; minute++) {
-            Reading count = query.at(queryMillis(startMillis() - minute * pointMillis()))
-                    .increase(events, pointMillis());
-            if (!count.isMissing()) minutes.add(count.value());
-        }
-        return SequentialCounts.dispersion(
-                minutes.stream().mapToDouble(Double::doubleValue).toArray());
+        return new CountComparison(counts).evaluate(alpha);
     }
 
     private GuardVerdict newErrors(Guard guard) {

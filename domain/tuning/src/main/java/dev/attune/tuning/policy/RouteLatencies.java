@@ -16,6 +16,9 @@ final class RouteLatencies {
 
     private final List<Route> routes = new ArrayList<>();
 
+    private double relativeTotal;
+    private double secondsTotal;
+
     private record Route(StepTotals requests, StepTotals seconds, double usualSeconds) {}
 
     /** Takes the usual durations from some instances and steps. */
@@ -34,8 +37,17 @@ final class RouteLatencies {
                     sum += seconds.sum(id, end);
                 }
             }
-            if (count > 0) routes.add(new Route(requests, seconds, Math.max(SECONDS_MIN, sum / count)));
+            if (count == 0) return;
+            double usual = Math.max(SECONDS_MIN, sum / count);
+            routes.add(new Route(requests, seconds, usual));
+            secondsTotal += sum;
+            relativeTotal += sum / usual;
         });
+    }
+
+    /** Returns the duration that a relative duration of 1 stands for. */
+    double usualSeconds() {
+        return secondsTotal / relativeTotal;
     }
 
     boolean hasSeveralRoutes() {
@@ -53,5 +65,21 @@ final class RouteLatencies {
             sum += Math.max(requests * SECONDS_MIN, route.seconds.sum(instance, endMillis)) / route.usualSeconds;
         }
         return sum / count;
+    }
+
+    /** Returns the mean duration that a group would have with the usual mix of routes; NaN without requests. */
+    double estimateSeconds(List<String> instances, long[] ends) {
+        double count = 0;
+        double sum = 0;
+        for (Route route : routes) {
+            for (String id : instances) {
+                for (long end : ends) {
+                    if (!(route.requests.count(id, end) > 0 && route.seconds.sum(id, end) >= 0)) continue;
+                    count += route.requests.count(id, end);
+                    sum += route.seconds.sum(id, end) / route.usualSeconds;
+                }
+            }
+        }
+        return sum / count * usualSeconds();
     }
 }

@@ -7,14 +7,11 @@ import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.Disturbances;
 import dev.attune.tuning.signal.Quality;
-import dev.attune.tuning.signal.Reading;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.statistic.Points;
-import dev.attune.tuning.statistic.SequentialCounts;
-import dev.attune.tuning.statistic.SequentialCounts.Count;
 import dev.attune.tuning.verdict.Guard;
 import dev.attune.tuning.verdict.GuardEvidence;
 import java.util.ArrayList;
@@ -51,7 +48,7 @@ public record StageReadings(
     private static final int REACH = 3 * POINTS_BEFORE;
 
     private static final int POINTS_AFTER_MAX = 360;
-    private static final int DISPERSION_STEPS = 6;
+
     private static final double KNOWN_MIN = 0.8;
 
     /** An instance with fewer points before the change counts as young. */
@@ -203,8 +200,7 @@ public record StageReadings(
     private record InstanceLevels(boolean isCanary, boolean isYoung, double[] before, double[] since)
             implements InstanceData {}
 
-    private record InstanceEvents(boolean isCanary, boolean isYoung, double events, double exposure)
-            implements InstanceData {}
+    private record InstanceEvents(String id, boolean isCanary, boolean isYoung) implements InstanceData {}
 
     /** Returns whether half of a side has data. With autoscaling, the others have left or have only just started. */
     private static boolean covers(List<? extends InstanceData> measured, boolean canary, long all) {
@@ -236,77 +232,40 @@ public record StageReadings(
 
     private GuardEvidence events(GuardSpec.Events spec, double earlier, long nowMillis) {
         long length = store.steps().windowEndMillis(nowMillis) - change.afterMillis(store.steps());
-        if (length < store.steps().millis())
-            return new GuardEvidence.Counts(spec.guard(), false, new Count(0, 0), new Count(0, 0), 1, earlier);
+        EventReadings readings = new EventReadings(query(nowMillis), spec, change);
+        if (length < store.steps().millis()) return readings.read(List.of(), List.of(), false, earlier);
         List<InstanceEvents> seen = new ArrayList<>();
         for (Map.Entry<String, ComparisonSide> each : fleet.cohorts().entrySet()) {
             if (each.getValue() == ComparisonSide.OTHER) continue;
 
             SignalQuery alone = query(nowMillis).onInstance(each.getKey());
             Selector exposure = spec.exposure();
-            Reading whole =
-                    exposure == null ? new Reading(length / 1_000.0, 1, 1, "") : alone.increase(exposure, length);
-            Reading part = alone.increase(spec.events(), length);
-            if (whole.isMissing() || (exposure == null && part.isMissing())) continue;
+            if (alone.increase(exposure == null ? spec.events() : exposure, length)
+                    .isMissing()) continue;
             boolean isYoung = exposure != null
                     && alone.at(queryMillis(change.beforeMillis(store.steps())))
                             .increase(exposure, store.steps().times(YOUNG_STEPS))
                             .isMissing();
-            double events = alone.countObserved(spec.events(), length);
-            seen.add(new InstanceEvents(each.getValue() == ComparisonSide.CANARY, isYoung, events, whole.value()));
+            seen.add(new InstanceEvents(each.getKey(), each.getValue() == ComparisonSide.CANARY, isYoung));
         }
         List<InstanceEvents> kept = withoutYoung(seen);
-        return new GuardEvidence.Counts(
-                spec.guard(),
-                !seen.isEmpty()
-                        && covers(seen, true, fleet.on(ComparisonSide.CANARY).size())
-                        && covers(seen, false, fleet.on(ComparisonSide.BASELINE).size()),
-                count(kept, true),
-                fleet.cohorts().containsValue(ComparisonSide.BASELINE) ? count(kept, false) : countBefore(spec),
-                dispersion(spec.events()),
+        boolean covered = !seen.isEmpty()
+                && covers(seen, true, fleet.on(ComparisonSide.CANARY).size())
+                && covers(seen, false, fleet.on(ComparisonSide.BASELINE).size());
+        List<String> baseline = listIds(kept, false);
+        // A baseline with little data is still the reference.
+        return readings.read(
+                listIds(kept, true),
+                baseline.isEmpty() ? fleet.on(ComparisonSide.BASELINE) : baseline,
+                covered,
                 earlier);
     }
 
-    /** Returns the events of the canaries before the change, which replace a baseline group that does not exist. */
-    private Count countBefore(GuardSpec.Events spec) {
-        long windowMillis = store.steps().times(DISPERSION_STEPS);
-        long[] ends = endsBefore(change.beforeMillis(store.steps()), windowMillis, disturbances);
-        Selector total = spec.exposure();
-        double events = 0;
-        double exposure = 0;
-        for (String instance : fleet.on(ComparisonSide.CANARY)) {
-            for (long end : ends) {
-                SignalQuery then = query(queryMillis(end)).onInstance(instance);
-                Reading whole = then.increase(total == null ? spec.events() : total, windowMillis);
-                if (whole.isMissing()) continue;
-                events += then.countObserved(spec.events(), windowMillis);
-                exposure += total == null ? windowMillis / 1_000.0 : whole.value();
-            }
-        }
-        return new Count(events, exposure);
-    }
-
-    private static Count count(List<InstanceEvents> all, boolean canary) {
-        double events = 0;
-        double exposure = 0;
-        for (InstanceEvents each : all) {
-            if (each.isCanary() != canary) continue;
-            events += each.events();
-            exposure += each.exposure();
-        }
-        return new Count(events, exposure);
-    }
-
-    /** Returns the dispersion of the instances' events per minute in an undisturbed hour before the change. */
-    private double dispersion(Selector events) {
-        long windowMillis = store.steps().times(DISPERSION_STEPS);
-        List<Double> minutes = new ArrayList<>();
-        for (long end : endsBefore(change.beforeMillis(store.steps()), windowMillis, disturbances)) {
-            Reading count = query(queryMillis(end)).increase(events, windowMillis);
-            if (!count.isMissing()) minutes.add(count.value());
-        }
-        return SequentialCounts.dispersion(
-                minutes.stream().mapToDouble(Double::doubleValue).toArray());
+    private static List<String> listIds(List<InstanceEvents> all, boolean canary) {
+        return all.stream()
+                .filter(each -> each.isCanary() == canary)
+                .map(InstanceEvents::id)
+                .toList();
     }
 
     /** Returns the query time for windows that end at {@code endMillis}. Windows lag one step behind the query. */

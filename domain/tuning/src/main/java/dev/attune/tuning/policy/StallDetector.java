@@ -5,11 +5,13 @@ import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.Reading;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
+import dev.attune.tuning.signal.StepTotals;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.statistic.Points;
 import dev.attune.tuning.verdict.GuardEvidence;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * Finds canaries that have stopped responding. A request that hangs is neither slow nor failed in any metric, so the only
@@ -25,6 +27,8 @@ record StallDetector(SignalQuery query, ConnectedInstances fleet, StageReadings.
     private static final int STEADY_POINTS = 20;
     private static final double STEADY_SHARE = 0.95;
 
+    private static final double HALVES_RATIO_MIN = 0.4;
+
     /** With fewer expected requests, silence can be random. */
     private static final double EXPECTED_MIN = 20;
 
@@ -37,6 +41,11 @@ record StallDetector(SignalQuery query, ConnectedInstances fleet, StageReadings.
         long window = steps.roundUp(SILENT_MILLIS);
         long observed = steps.windowEndMillis(query.nowMillis()) - change.afterMillis(steps);
         if (observed < window) return false;
+        long start = steps.windowEndMillis(query.nowMillis()) - window;
+        long[] ends = LongStream.rangeClosed(1, steps.count(window))
+                .map(each -> start + each * steps.millis())
+                .toArray();
+        if (!keptServing(query.totals(total), fleet.on(ComparisonSide.BASELINE), ends)) return false;
         double baseline = fleet.on(ComparisonSide.BASELINE).stream()
                 .mapToDouble(id -> query.onInstance(id).countObserved(total, window))
                 .average()
@@ -55,6 +64,16 @@ record StallDetector(SignalQuery query, ConnectedInstances fleet, StageReadings.
             if (query.onInstance(id).countObserved(total, window) <= tolerated) stalled++;
         }
         return stalled > 0 && stalled * 2 >= canaries.size();
+    }
+
+    /**
+     * Returns whether the baseline served requests in both halves of some steps; true without a baseline. Otherwise the groups may
+     * share an outage, whose start or end they report at different moments.
+     */
+    static boolean keptServing(StepTotals requests, List<String> baseline, long[] ends) {
+        double[] halves = new double[2];
+        for (int i = 0; i < ends.length; i++) halves[2 * i / ends.length] += requests.countAll(baseline, ends[i]);
+        return Math.min(halves[0], halves[1]) >= HALVES_RATIO_MIN * Math.max(halves[0], halves[1]);
     }
 
     /** Returns whether at least half of the canaries no longer have values, while the baseline has them without gaps. */

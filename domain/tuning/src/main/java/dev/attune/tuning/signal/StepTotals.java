@@ -50,16 +50,27 @@ public final class StepTotals {
         return total(instance, series -> series.value(steps.at(endMillis) - 1));
     }
 
+    /** Returns the events or observations of several instances in a step; 0 if nothing was reported. */
+    public double countAll(List<String> instances, long endMillis) {
+        double sum = 0;
+        for (String id : instances) {
+            double count = count(id, endMillis);
+            if (count > 0) sum += count;
+        }
+        return sum;
+    }
+
     /** Returns the sum of the observed values, or the increase of counters; NaN if nothing was reported. */
     public double sum(String instance, long endMillis) {
         return total(instance, series -> series.sum(steps.at(endMillis) - 1));
     }
 
     private double total(String instance, ToDoubleFunction<Series> value) {
-        return byInstance.getOrDefault(instance, List.of()).stream()
-                .mapToDouble(value)
-                .filter(Double::isFinite)
-                .reduce(Double::sum)
-                .orElse(Double.NaN);
+        double total = Double.NaN;
+        for (Series series : byInstance.getOrDefault(instance, List.of())) {
+            double each = value.applyAsDouble(series);
+            if (Double.isFinite(each)) total = Double.isNaN(total) ? each : total + each;
+        }
+        return total;
     }
 }

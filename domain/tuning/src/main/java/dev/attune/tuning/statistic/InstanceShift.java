@@ -65,10 +65,24 @@ public record InstanceShift(double shift, double error, int freedom, int points,
                 * StrictMath.sqrt(varianceFactor(canaries, history) + varianceFactor(baseline, history));
         return new InstanceShift(
                 Moments.mean(levels(canaries, history)) - reference,
-                Math.max(ERROR_MIN, error),
+                Math.max(Math.max(ERROR_MIN, error), measureInstability(baseline)),
                 differences.length,
                 canaries.stream().mapToInt(each -> each.after.length).max().orElse(0),
                 history);
+    }
+
+    /**
+     * Returns how far a level would move with one point more on either side. An incident that fills half of the time tips the median
+     * of one instance before that of another.
+     */
+    private static double measureInstability(List<Observed> group) {
+        return group.stream()
+                .mapToDouble(each -> {
+                    double[] sorted = Arrays.stream(each.after).sorted().toArray();
+                    return (sorted[sorted.length / 2 + 1] - sorted[(sorted.length - 1) / 2 - 1]) / 2;
+                })
+                .average()
+                .orElse(0);
     }
 
     /** Returns whether a one-sided t-test at the level {@code alpha} finds the shift larger than {@code allowed}. */

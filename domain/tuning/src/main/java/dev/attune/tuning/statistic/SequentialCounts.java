@@ -13,13 +13,12 @@ import org.hipparchus.special.Beta;
  *        - S_C ln rho - S_B ln(1 - rho)              a = 8 min(0.95, 1.5 rho), b = 8 - a
  * </pre>
  *
- * <p>Counts are divided by their {@link #dispersion}, so that a burst counts as one event.
+ * <p>Counts are divided by their dispersion, so that a burst counts as one event.
  *
  * @param logLikelihoodRatio the evidence for a rate above the allowed one, from this stage and earlier ones
- * @param rateRatio the group's rate divided by the other's; NaN if neither had events
  * @param regression whether the evidence is sufficient
  */
-public record SequentialCounts(double logLikelihoodRatio, double rateRatio, boolean regression) {
+public record SequentialCounts(double logLikelihoodRatio, boolean regression) {
     /**
      * Runs the test.
      *
@@ -32,7 +31,7 @@ public record SequentialCounts(double logLikelihoodRatio, double rateRatio, bool
      */
     public static SequentialCounts test(
             Count group, Count other, double margin, double dispersion, double earlier, double alpha) {
-        if (group.exposure() <= 0 || other.exposure() <= 0) return new SequentialCounts(earlier, Double.NaN, false);
+        if (group.exposure() <= 0 || other.exposure() <= 0) return new SequentialCounts(earlier, false);
         double rho = (1 + margin) * group.exposure() / ((1 + margin) * group.exposure() + other.exposure());
         double c = group.events() / Math.max(1, dispersion);
         double b = other.events() / Math.max(1, dispersion);
@@ -45,8 +44,7 @@ public record SequentialCounts(double logLikelihoodRatio, double rateRatio, bool
                 - c * StrictMath.log(rho)
                 - b * StrictMath.log(1 - rho);
         double total = earlier + evidence;
-        double ratio = (group.events() / group.exposure()) / (other.events() / other.exposure());
-        return new SequentialCounts(total, ratio, total >= StrictMath.log(1 / alpha));
+        return new SequentialCounts(total, total >= StrictMath.log(1 / alpha));
     }
 
     /**
@@ -56,17 +54,26 @@ public record SequentialCounts(double logLikelihoodRatio, double rateRatio, bool
      * @param exposure the number of requests or seconds in which they occurred
      */
     public record Count(double events, double exposure) {
+        public static final Count NONE = new Count(0, 0);
+
         public Count {
             if (!(events >= 0)) throw new IllegalArgumentException("events: " + events + " (expected: >= 0)");
             if (!(exposure >= 0)) throw new IllegalArgumentException("exposure: " + exposure + " (expected: >= 0)");
         }
-    }
 
-    /** Returns the overdispersion of counts from equal periods: their variance divided by their mean, at least 1. */
-    public static double dispersion(double[] counts) {
-        double mean = Moments.mean(counts);
-        if (counts.length < 2 || mean <= 0) return 1;
-        return Math.max(1, Moments.variance(counts) / mean);
+        public Count plus(Count other) {
+            return new Count(events + other.events, exposure + other.exposure);
+        }
+
+        /** Returns the rate with one more event. A small sample without events does not show a rate of zero. */
+        public double cautiousRate() {
+            return plus(new Count(1, 0)).rate();
+        }
+
+        /** Returns the events per unit of exposure; NaN without exposure. */
+        public double rate() {
+            return exposure > 0 ? events / exposure : Double.NaN;
+        }
     }
 
     /** Returns the logarithm of {@code P(X > rho)} for {@code X} distributed as Beta(a, b). */

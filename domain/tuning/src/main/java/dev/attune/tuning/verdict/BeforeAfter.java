@@ -13,6 +13,8 @@ public final class BeforeAfter {
     /** The minimum number of points before the change. */
     public static final int POINTS_MIN = 10;
 
+    private static final int CALM_POINTS_MIN = 3;
+
     private BeforeAfter() {}
 
     /**
@@ -22,12 +24,12 @@ public final class BeforeAfter {
      * @param after the means since the change
      */
     public static GuardVerdict evaluate(Guard guard, double[] before, double[] after) {
-        double[] known = Points.known(before);
+        double[] known = Points.known(PastIncidents.remove(guard, before, 1));
         double[] since = Points.known(after);
         // An absolute limit needs no history.
         if (since.length > 0 && !Double.isNaN(guard.limit()) && guard.breaks(since[since.length - 1]))
             return GuardVerdict.of(guard, Verdict.FAST_FAIL, Double.NaN, since.length, "past the absolute limit");
-        if (known.length < POINTS_MIN)
+        if (Points.known(before).length < POINTS_MIN || known.length < CALM_POINTS_MIN)
             return GuardVerdict.of(
                     guard,
                     Verdict.INCONCLUSIVE,
@@ -45,10 +47,15 @@ public final class BeforeAfter {
         double[] residuals = usual.residuals(known[known.length - 1], since);
         for (int t = 0; t < residuals.length; t++) residuals[t] *= guard.worse().sign();
         boolean beyond = change * guard.worse().sign() > guard.margin();
-        if (beyond && Cusum.STANDARD.firstAlarm(residuals) >= 0)
-            return GuardVerdict.of(
-                    guard, Verdict.REGRESSION, change, since.length, "worse than before (there is no control group)");
-        String finding = beyond ? "not proven worse" : "within the margin";
-        return GuardVerdict.of(guard, Verdict.OK, change, since.length, finding + " (there is no control group)");
+        Verdict verdict = beyond ? Verdict.INCONCLUSIVE : Verdict.OK;
+        String finding =
+                (beyond ? "may be worse than the margin allows" : "within the margin") + " (there is no control group)";
+        if (beyond && Cusum.STANDARD.firstAlarm(residuals) >= 0) {
+            verdict = Verdict.REGRESSION;
+            finding = "worse than before (there is no control group)";
+        }
+        String reason = GroupFigures.append(
+                finding, GroupFigures.format(sum / since.length, ""), GroupFigures.format(usual.mean(), ""), false);
+        return GuardVerdict.of(guard, verdict, change, since.length, reason);
     }
 }

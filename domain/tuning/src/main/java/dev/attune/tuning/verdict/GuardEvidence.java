@@ -1,6 +1,6 @@
 package dev.attune.tuning.verdict;
 
-import dev.attune.tuning.statistic.SequentialCounts.Count;
+import dev.attune.tuning.statistic.CountSeries;
 import java.util.List;
 
 /** The measurements of one guard in a stage. */
@@ -34,11 +34,15 @@ public sealed interface GuardEvidence {
     }
 
     /**
-     * The events since the stage began.
+     * The events of both groups over time.
      *
-     * @param dispersion the dispersion of the counts per minute before the change
+     * @param baseline has no points if every instance has the change
      * @param earlier the evidence of earlier stages
      */
-    record Counts(Guard guard, boolean covered, Count canary, Count baseline, double dispersion, double earlier)
+    record Counts(
+            Guard guard, boolean covered, GroupCounts canary, GroupCounts baseline, int stepsPerPoint, double earlier)
             implements GuardEvidence {}
+
+    /** The events of one group, before and after the change. */
+    record GroupCounts(CountSeries before, CountSeries after) {}
 }

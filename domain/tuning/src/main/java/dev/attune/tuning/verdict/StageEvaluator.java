@@ -1,11 +1,12 @@
 package dev.attune.tuning.verdict;
 
 import dev.attune.tuning.statistic.GroupShift;
+import dev.attune.tuning.statistic.Moments;
 import dev.attune.tuning.statistic.Points;
-import dev.attune.tuning.statistic.SequentialCounts;
 import dev.attune.tuning.statistic.SequentialShift;
 import dev.attune.tuning.statistic.SuddenShift;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -101,9 +102,8 @@ public record StageEvaluator(double alpha, long timeMillisMin, int pointsMin) {
                 known++;
             }
             if (known > 0) value = sum / known;
-        } else if (evidence instanceof GuardEvidence.Counts counts
-                && counts.canary().exposure() > 0) {
-            value = counts.canary().events() / counts.canary().exposure();
+        } else if (evidence instanceof GuardEvidence.Counts counts) {
+            value = counts.canary().after().sum().rate();
         }
         if (!guard.breaks(value)) return "";
         return guard.name() + ": " + value + " is past the limit of " + guard.limit();
@@ -119,10 +119,33 @@ public record StageEvaluator(double alpha, long timeMillisMin, int pointsMin) {
         for (GuardEvidence guard : evidence.guards()) {
             tiles.add(
                     guard instanceof GuardEvidence.Levels levels
-                            ? levels(levels, each, evidence.elapsedMillis())
-                            : counts((GuardEvidence.Counts) guard, each));
+                            ? levels(withoutPastIncidents(levels), each, evidence.elapsedMillis())
+                            : new CountComparison((GuardEvidence.Counts) guard).evaluate(each));
         }
         return tiles;
+    }
+
+    private static GuardEvidence.Levels withoutPastIncidents(GuardEvidence.Levels levels) {
+        Guard guard = levels.guard();
+        return new GuardEvidence.Levels(
+                guard,
+                levels.covered(),
+                levels.gap(),
+                levels.canaryBefore().stream()
+                        .map(each -> PastIncidents.remove(guard, each, SequentialShift.POINTS_MIN))
+                        .toList(),
+                levels.baselineBefore().stream()
+                        .map(each -> PastIncidents.remove(guard, each, SequentialShift.POINTS_MIN))
+                        .toList(),
+                levels.canaryAfter(),
+                levels.baselineAfter());
+    }
+
+    private static String describeMean(List<double[]> group) {
+        return GroupFigures.format(
+                Moments.mean(Points.known(
+                        group.stream().flatMapToDouble(Arrays::stream).toArray())),
+                "");
     }
 
     /** Returns the difference between the groups at each point before the change. */
@@ -179,6 +202,8 @@ public record StageEvaluator(double alpha, long timeMillisMin, int pointsMin) {
             reason = "may be worse than the margin allows";
         }
         if (noHistory) reason += " (compared without data from before the release)";
+        reason = GroupFigures.append(
+                reason, describeMean(levels.canaryAfter()), describeMean(levels.baselineAfter()), true);
         int sign = guard.worse().sign();
         double low = change(guard, sign > 0 ? shift.lower() : -shift.upper());
         double high = change(guard, sign > 0 ? shift.upper() : -shift.lower());
@@ -200,41 +225,5 @@ public record StageEvaluator(double alpha, long timeMillisMin, int pointsMin) {
 
     private static double change(Guard guard, double shift) {
         return guard.scale() == Guard.Scale.RATIO ? StrictMath.expm1(shift) : shift;
-    }
-
-    private GuardVerdict counts(GuardEvidence.Counts counts, double level) {
-        SequentialCounts test = SequentialCounts.test(
-                counts.canary(),
-                counts.baseline(),
-                counts.guard().margin(),
-                counts.dispersion(),
-                counts.earlier(),
-                level);
-        Verdict verdict = test.regression() ? Verdict.REGRESSION : Verdict.OK;
-        String reason = test.regression()
-                ? "more often than the margin allows ("
-                        + Math.round(counts.canary().events()) + " in "
-                        + Math.round(counts.canary().exposure()) + ", compared with "
-                        + Math.round(counts.baseline().events()) + " in "
-                        + Math.round(counts.baseline().exposure()) + ")"
-                : "not more often than allowed";
-        if (!test.regression() && (!counts.covered() || counts.canary().exposure() <= 0)) {
-            verdict = Verdict.INCONCLUSIVE;
-            reason = "there is not enough data";
-        } else if (counts.baseline().exposure() <= 0 && counts.canary().events() > 0) {
-            boolean limited = !Double.isNaN(counts.guard().limit());
-            verdict = limited ? Verdict.OK : Verdict.INCONCLUSIVE;
-            reason = (limited ? "within the limit" : "events occurred and the guard has no limit")
-                    + "; there is no baseline and no history to compare with";
-        }
-        return new GuardVerdict(
-                counts.guard().name(),
-                verdict,
-                test.rateRatio() - 1,
-                Double.NaN,
-                Double.NaN,
-                test.logLikelihoodRatio(),
-                (int) Math.min(Integer.MAX_VALUE, counts.canary().events()),
-                reason);
     }
 }

@@ -187,7 +187,6 @@ class DefaultGuardsTest {
         }
     }
 
-    /** Prints the rows of benchmarks.md. */
     @Test
     @Tag("full")
     void whileTheBaselineIsReplaced_harmIsRolledBack_andHarmlessReleasesAndRepairsPass() {
@@ -206,12 +205,6 @@ class DefaultGuardsTest {
                             ? each.verdict.verdict().rollsBack()
                             : each.verdict.verdict() == Verdict.OK)
                     .toList();
-            double[] seconds =
-                    right.stream().mapToDouble(Ending::seconds).sorted().toArray();
-            System.out.printf(
-                    "| %s | %d of 50 | %.0f (%.0f–%.0f) |%n",
-                    kind, right.size(), Moments.median(seconds), seconds[0], seconds[seconds.length - 1]);
-
             assertThat(right).as(kind).hasSizeGreaterThanOrEqualTo(49);
         }
     }

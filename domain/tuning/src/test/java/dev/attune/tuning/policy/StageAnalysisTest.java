@@ -176,7 +176,29 @@ class StageAnalysisTest {
             }
         }
 
-        assertThat(sample("default")).as("errors, latency, throughput").containsExactly(0.2, 0.0, 0.5, 0.1, 5.0, 10.0);
+        assertThat(sample("default"))
+                .as("errors, latency, throughput")
+                .map(Double::floatValue)
+                .containsExactly(0.2f, 0f, 0.5f, 0.1f, 5f, 10f);
+    }
+
+    @Test
+    void fastRouteThatFails_movesNeitherTheChartNorTheVerdictOfLatency() {
+        store.want(HttpMetrics.selectors(), List.of());
+        for (long at = CHANGED; at < NOW; at += 10_000) {
+            for (String id : sides.keySet()) {
+                offerRequests(id, at, "count", "200", 100);
+                offerRequests(id, at, "sum", "200", id.equals("a") ? 30 : 40);
+                Map<String, String> fast = Map.of("uri", "/tips", "status", id.equals("a") ? "500" : "200");
+                offer(new Sample.Increase(SeriesId.of("http_server_requests_seconds_count", id, fast), at, 50));
+                offer(new Sample.Increase(SeriesId.of("http_server_requests_seconds_sum", id, fast), at, 0.5));
+            }
+        }
+        String latency = "{name: latency, http: latency}";
+
+        assertThat(evaluate(latency).tiles().get(0).reason())
+                .contains("-23%", "227 ms on the canaries, 294 ms on the baseline");
+        assertThat(sample(latency)).map(each -> Math.round(each * 1_000)).containsExactly(227L, 294L);
     }
 
     @Test

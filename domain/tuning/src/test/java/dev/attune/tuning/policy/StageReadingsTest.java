@@ -72,7 +72,7 @@ class StageReadingsTest {
         GuardEvidence.Levels levels = (GuardEvidence.Levels)
                 readings.read(POLICY.guards().get(0), 0, CHANGED + 380_000).orElseThrow();
 
-        assertThat(counts.dispersion()).isLessThan(2);
+        assertThat(counts.canary().before().findIncidents()).isEmpty();
         double[] before = levels.canaryBefore().get(0);
         assertThat(before[before.length - 1]).isLessThan(before[0] * 1.15);
     }
@@ -91,8 +91,8 @@ class StageReadingsTest {
         assertThat(highest(kept)).isGreaterThan(0.25);
         assertThat(highest(left)).isLessThan(0.25);
         assertThat(Points.known(left.canaryBefore().get(0))).hasSizeGreaterThan(45);
-        assertThat(dispersion(store, Disturbances.NONE)).isGreaterThan(5);
-        assertThat(dispersion(store, earlier)).isLessThan(2);
+        assertThat(countsOf(store, fleet()).canary().before().estimateDispersion())
+                .isLessThan(2);
     }
 
     @Test
@@ -117,14 +117,6 @@ class StageReadingsTest {
 
     private static double highest(GuardEvidence.Levels levels) {
         return DoubleStream.of(Points.known(levels.canaryBefore().get(0))).max().orElseThrow();
-    }
-
-    private static double dispersion(SignalStore store, Disturbances disturbances) {
-        GuardEvidence.Counts counts =
-                (GuardEvidence.Counts) new StageReadings(store, fleet(), FACTS, AT_ONCE, 30_000, disturbances)
-                        .read(POLICY.guards().get(1), 0, CHANGED + 380_000)
-                        .orElseThrow();
-        return counts.dispersion();
     }
 
     @Test
@@ -162,13 +154,13 @@ class StageReadingsTest {
         }
         ConnectedInstances grown = new ConnectedInstances(cohorts);
         assertThat(levelsOf(store, grown).canaryAfter()).hasSize(3);
-        assertThat(countsOf(store, grown).canary().events()).isLessThan(100);
+        assertThat(countsOf(store, grown).canary().after().sum().events()).isLessThan(100);
 
         cohorts.replaceAll(
                 (id, side) -> side == ComparisonSide.CANARY && !id.equals("c9") ? ComparisonSide.OTHER : side);
         ConnectedInstances alone = new ConnectedInstances(cohorts);
         assertThat(levelsOf(store, alone).canaryAfter()).hasSize(1);
-        assertThat(countsOf(store, alone).canary().events()).isGreaterThan(1_000);
+        assertThat(countsOf(store, alone).canary().after().sum().events()).isGreaterThan(1_000);
     }
 
     /** Found by the campaign on JVMs: one slow first point hid a quarter more latency for ten minutes. */

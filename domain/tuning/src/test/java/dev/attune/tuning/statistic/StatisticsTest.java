@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.attune.tuning.plant.Noise;
 import dev.attune.tuning.statistic.SequentialCounts.Count;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StatisticsTest {
@@ -161,9 +162,11 @@ class StatisticsTest {
         int runs = 1_000;
         int alarms = 0;
         for (int run = 0; run < runs; run++) {
-            double[] before = new double[60];
-            for (int m = 0; m < before.length; m++) before[m] = burst * noise.poisson(30.0 / burst);
-            double dispersion = corrected ? SequentialCounts.dispersion(before) : 1;
+            CountSeries before =
+                    new CountSeries(Stream.generate(() -> new Count(burst * noise.poisson(30.0 / burst), 1))
+                            .limit(60)
+                            .toList());
+            double dispersion = corrected ? before.estimateDispersion() : 1;
             double canary = 0;
             double baseline = 0;
             for (int m = 1; m <= 60; m++) {

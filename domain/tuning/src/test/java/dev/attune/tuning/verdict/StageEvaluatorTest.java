@@ -3,9 +3,9 @@ package dev.attune.tuning.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.attune.tuning.statistic.SequentialCounts.Count;
 import dev.attune.tuning.verdict.StageEvidence.Canaries;
 import dev.attune.tuning.verdict.StageEvidence.NewError;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -147,28 +147,31 @@ class StageEvaluatorTest {
     }
 
     @Test
-    void moreErrorsThanAllowed_areARegression() {
-        Guard errors = Guard.critical("errors", Guard.Worse.UP, 0.5);
-        GuardEvidence many = new GuardEvidence.Counts(errors, true, new Count(60, 1_000), new Count(40, 2_000), 1, 0);
-        GuardEvidence few = new GuardEvidence.Counts(errors, true, new Count(20, 1_000), new Count(40, 2_000), 1, 0);
-        GuardEvidence bursts = new GuardEvidence.Counts(errors, true, new Count(60, 1_000), new Count(40, 2_000), 8, 0);
+    void beforeAndAfter_ignoresAnIncidentThatHasEnded_andDoesNotPassWhatLooksWorse() {
+        double[] before = same(1, 60).get(0);
+        Arrays.fill(before, 40, 45, 30);
 
-        assertThat(evaluate(HEALTHY, "", many).verdict()).isEqualTo(Verdict.REGRESSION);
-        assertThat(evaluate(HEALTHY, "", few).verdict()).isEqualTo(Verdict.OK);
-        assertThat(evaluate(HEALTHY, "", bursts).verdict()).isEqualTo(Verdict.OK);
+        assertThat(BeforeAfter.evaluate(LATENCY, before, same(2, 3).get(0)).verdict())
+                .isEqualTo(Verdict.REGRESSION);
+        assertThat(BeforeAfter.evaluate(LATENCY, before, same(1, 3).get(0)).verdict())
+                .isEqualTo(Verdict.OK);
+        assertThat(BeforeAfter.evaluate(LATENCY, wild(1, 60).get(0), new double[] {1.2, 1.2})
+                        .verdict())
+                .isEqualTo(Verdict.INCONCLUSIVE);
     }
 
     @Test
-    void evidenceOfEarlierStages_addsUp() {
-        Guard errors = Guard.critical("errors", Guard.Worse.UP, 0.5);
-        GuardEvidence alone = new GuardEvidence.Counts(errors, true, new Count(24, 1_000), new Count(20, 2_000), 1, 0);
-        double evidence = evaluate(HEALTHY, "", alone).tiles().get(0).evidence();
-        GuardEvidence after =
-                new GuardEvidence.Counts(errors, true, new Count(24, 1_000), new Count(20, 2_000), 1, 4.5);
+    void earlierIncidentOfOneGroup_hidesNoRegression_andFailsNoHarmlessChange() {
+        List<double[]> troubled = same(1, 60);
+        troubled.forEach(points -> Arrays.fill(points, 20, 55, 10));
+        GuardEvidence harmful =
+                new GuardEvidence.Levels(LATENCY, true, 1, troubled, same(1, 60), same(1.5, 20), same(1, 20));
+        GuardEvidence harmless =
+                new GuardEvidence.Levels(LATENCY, true, 1, same(1, 60), troubled, same(1, 20), same(1, 20));
 
-        assertThat(evaluate(HEALTHY, "", alone).verdict()).isEqualTo(Verdict.OK);
-        assertThat(evaluate(HEALTHY, "", after).tiles().get(0).evidence()).isEqualTo(evidence + 4.5, within(1e-9));
-        assertThat(evaluate(HEALTHY, "", after).verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(evaluate(HEALTHY, "", harmful).reason())
+                .isEqualTo("p95: worse by more than the margin: 1.8 on the canaries, 1.2 on the baseline");
+        assertThat(evaluate(HEALTHY, "", harmless).verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test

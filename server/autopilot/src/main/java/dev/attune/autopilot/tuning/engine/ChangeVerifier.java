@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether to keep or roll back a change that all instances have. A pure function. */
 final class ChangeVerifier {
-    /** If a controller moves at every tick, its changes are evaluated after this multiple of the verification time. */
+    /** A change is watched for at most this multiple of the verification time, even if it stays doubtful or others follow. */
     private static final int LONGEST = 10;
 
     private ChangeVerifier() {}
@@ -48,7 +48,8 @@ final class ChangeVerifier {
             if (each.verdict().rollsBack() && isEnforced(spec, each))
                 return new Judgement(OutcomeEntry.What.REVERTED, words(each), true);
         long verify = spec.action().verifyMillis();
-        boolean over = nowMillis - watched.lastMillis() >= verify
+        boolean isSuspect = verdicts.stream().anyMatch(each -> looksWorse(spec, each));
+        boolean over = (nowMillis - watched.lastMillis() >= verify && !isSuspect)
                 || nowMillis - watched.sinceMillis() >= LONGEST * Math.max(1, verify);
         if (!over) return new Judgement(null, "", false);
         if (verdicts.isEmpty()) return new Judgement(OutcomeEntry.What.KEPT, "the policy has no guards", true);
@@ -57,6 +58,13 @@ final class ChangeVerifier {
             summary.append(summary.isEmpty() ? "" : "; ").append(words(each));
         boolean known = verdicts.stream().noneMatch(each -> each.verdict() == Verdict.INCONCLUSIVE);
         return new Judgement(OutcomeEntry.What.KEPT, summary.toString(), known);
+    }
+
+    /** Returns whether a guard has data, and neither passes nor fails yet. */
+    private static boolean looksWorse(TuningPolicy spec, GuardVerdict verdict) {
+        return verdict.verdict() == Verdict.INCONCLUSIVE
+                && !Double.isNaN(verdict.change())
+                && isEnforced(spec, verdict);
     }
 
     private static boolean isEnforced(TuningPolicy spec, GuardVerdict verdict) {

@@ -84,6 +84,17 @@ public final class FileLayers {
         return keys;
     }
 
+    /** Returns the rules whose instances do not get all values of the rollout. */
+    public List<GrayRule> listRulesOverRollout() {
+        RolloutLock lock = pointer.hold();
+        if (lock == null) return List.of();
+        KeySet keys = findRollout().orElseThrow().keys;
+        return pointer.gray().stream()
+                .filter(rule -> lock.apply(rule.release()) == lock.undo(rule.release())
+                        || findKeys(rule).overlaps(keys))
+                .toList();
+    }
+
     /** Returns the versions of a rule: one, or during a rollout one for each of its sides. */
     public List<Version> listVersions(GrayRule rule) {
         KeySet own = findKeys(rule);

@@ -147,10 +147,9 @@ final class CanaryReplacement {
 
     private InstanceChange defer(InstanceRef instance, Target target) {
         InstanceProgress progress = target.progress();
-        InstanceProgress next = progress.advance(
-                        InstanceState.OFFERED, progress.reason(), record.step(), input.nowMillis())
-                .withPlacement(progress.placement().withPlace(TargetPlacement.LAST));
-        return new InstanceChange(instance, next, target.revision());
+        InstanceProgress next =
+                progress.advance(InstanceState.OFFERED, progress.reason(), record.step(), input.nowMillis());
+        return new InstanceChange(instance, next, target.revision()).placeLast();
     }
 
     /** Drops the disconnected targets that do not have the release. Call it before more instances get it, or they would count as lost. */

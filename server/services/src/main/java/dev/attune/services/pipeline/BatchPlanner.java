@@ -199,9 +199,11 @@ final class BatchPlanner {
 
     private ResolvedEdit resolveWholeFile(FileEdit edit, FileSnapshot snapshot, Document given, boolean storesFormat) {
         // An author who names the base release has seen the tuned values.
-        DeclaredValues.Tuning tuning = edit.base() == ReleaseMetadata.ANY_BASE
-                ? declared.keepTunedValues(snapshot, given.bytes())
-                : DeclaredValues.Tuning.NONE;
+        // The base of a rule in a change request is only for its review.
+        DeclaredValues.Tuning tuning =
+                edit.base() == ReleaseMetadata.ANY_BASE || (edit instanceof FileEdit.PutCanary && !batch.single())
+                        ? declared.keepTunedValues(snapshot, given.bytes())
+                        : DeclaredValues.Tuning.NONE;
         NextContent content = tuning.merged() == null
                 ? NextContent.of(edit.file(), given, batch.single())
                 : new NextContent(edit.file(), given.format(), tuning.merged(), given.suppliedSecrets(), null);

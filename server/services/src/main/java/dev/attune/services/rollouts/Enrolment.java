@@ -2,14 +2,21 @@ package dev.attune.services.rollouts;
 
 import dev.attune.config.instance.FleetView;
 import dev.attune.rollout.coordinate.FleetCensus;
+import dev.attune.rollout.coordinate.InstanceChange;
+import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.Target;
+import dev.attune.services.concurrent.Futures;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceDirectory.Part;
 import dev.attune.services.instances.InstanceDirectory.Selection;
 import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.instances.InstanceQuery.IdLists;
+import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +30,35 @@ import java.util.stream.Stream;
 /** Finds the connected instances that a rollout's files affect, directly or through imports. */
 final class Enrolment {
     private final InstanceDirectory directory;
+    private final OverriddenInstances overridden;
 
-    Enrolment(InstanceDirectory directory) {
+    Enrolment(KeyspaceClient store, InstanceDirectory directory) {
         this.directory = directory;
+        this.overridden = new OverriddenInstances(store, directory);
+    }
+
+    /** Returns a transition in which the new targets that would not get the rollout's values belong to no stage. Blocks. */
+    Transition deferOverridden(Rollout rollout, Transition transition) {
+        if (!(transition instanceof Transition.Mark mark)
+                || mark.changes().stream().noneMatch(each -> enrols(rollout, each))) return transition;
+        Set<InstanceRef> last = overridden.find(rollout.record());
+        return new Transition.Mark(mark.changes().stream()
+                .map(each -> enrols(rollout, each) && last.contains(each.instance()) ? each.placeLast() : each)
+                .toList());
+    }
+
+    private static boolean enrols(Rollout rollout, InstanceChange change) {
+        Target known = rollout.targets().get(change.instance());
+        return change.next().state() == InstanceState.OFFERED
+                && (known == null || known.progress().dropped());
+    }
+
+    /** Returns the instances that do not vote, and can be canaries. Blocks. */
+    Set<InstanceRef> listSilentCandidates(RolloutRecord record) {
+        Set<InstanceRef> candidates =
+                new TreeSet<>(Futures.await(silent(record)).value());
+        if (!candidates.isEmpty()) candidates.removeAll(overridden.find(record));
+        return candidates;
     }
 
     /** Polls the affected instances that understand directives. They become the targets. */

@@ -3,7 +3,6 @@ package dev.attune.services.rollouts;
 import dev.attune.http.RouteTable;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileService;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -27,10 +26,9 @@ public final class RolloutParts {
             Audit audit,
             GuardCheck guards) {
         KeyspaceClient reads = new KeyspaceClient(given.keyspace());
-        Enrolment enrolment = new Enrolment(instances);
-        TransitionWriter writer = new TransitionWriter(
-                reads, audit, given.clock(), metrics, record -> Futures.await(enrolment.silent(record))
-                        .value());
+        Enrolment enrolment = new Enrolment(reads, instances);
+        TransitionWriter writer =
+                new TransitionWriter(reads, audit, given.clock(), metrics, enrolment::listSilentCandidates);
         node = new RolloutNode(given, writer, enrolment, metrics);
 
         service = new RolloutOperations(

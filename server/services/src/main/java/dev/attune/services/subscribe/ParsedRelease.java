@@ -78,7 +78,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
                 content,
                 layer,
                 new FileLayer(file, release.number(), parsable, keys, replaced, fixed),
-                MergedCopy.findWrite(stored) > 0);
+                stored.mergedWith() > 0);
     }
 
     private static @Nullable Document document(Coordinate file, StoredRelease stored, ParseLimits limits) {

@@ -116,14 +116,28 @@ final class IncidentTest extends SharedNodeFixture {
     }
 
     @Test
+    void secretThatWasWrittenWithOtherKeys_returnsWithThem_alsoAcrossFiles() {
+        put("moved/shop/db.properties", "host=old\n");
+        put("moved/shop/login.properties", "password={secret}first\n");
+        String to = markTime();
+        ok("set moved/shop/login.properties password rotated");
+        ok("release moved --wait --set shop/db.properties:host=new --set shop/login.properties:password=moved");
+
+        assertThat(ok("rollback moved" + to)).contains("rolled back 2 files", "changes a secret");
+        assertThat(ok("get moved/shop/login.properties --reveal")).contains("rotated");
+    }
+
+    @Test
     void rotatedSecrets_stayInListsProfilesAndFilesWithoutKeys() {
         String yaml = "size: %d\nusers:\n- pw: '{secret}%s'\n---\nspring.config.activate.on-profile: blue\npw: '%s'\n";
         put("k/shop/a.yaml", yaml.formatted(1, "old1", "old2"));
         put("k/shop/.env", "SIZE=1\nTOKEN={secret}old3\n");
         put("k/shop/tls.key", "old4");
         String to = markTime();
-        put("k/shop/a.yaml", yaml.formatted(2, "new1", "{secret}new2"));
-        put("k/shop/.env", "SIZE=2\nTOKEN={secret}new3\n");
+        put("k/shop/a.yaml", yaml.formatted(1, "new1", "{secret}new2"));
+        ok("set k/shop/a.yaml size 2");
+        put("k/shop/.env", "SIZE=1\nTOKEN={secret}new3\n");
+        put("k/shop/.env", ok("get k/shop/.env").replace("SIZE=1", "SIZE=2"));
         put("k/shop/tls.key", "{secret}new4");
 
         assertThat(ok("rollback k" + to)).contains("tls.key: the whole file", "rolled back 2 files");

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigParticipant;
+import dev.attune.model.config.InstanceSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -176,8 +178,8 @@ final class MergedWritesTest extends VotingFixture {
         put(file, "size=1\nmode=older\n");
         String overlapping = "rollback " + environment + IncidentTest.markTime();
         ok("set " + file + " mode old");
-        String separate = "rollback " + environment + IncidentTest.markTime();
         start(new Pool());
+        String separate = "rollback " + environment + IncidentTest.markTime();
         ok("set " + file + " size 2");
 
         assertThat(ok(separate + " --emergency -m incident"))
@@ -186,6 +188,38 @@ final class MergedWritesTest extends VotingFixture {
         assertThat(ok(overlapping + " --emergency -m incident"))
                 .contains("Also ends rollout 1", "ended rollout 1")
                 .doesNotContain("a rollout in progress");
+    }
+
+    @Test
+    void stage_passesOverInstancesWhoseRuleOverridesItsKey() {
+        node.ok("size=7\n", "canary", "set", file, "large", "--label", "large=true", "-f", "-");
+        fleet.clear();
+        for (int i = 0; i < 5; i++)
+            fleet.add(connect(
+                    new InstanceSpec("large" + i, environment, "orders", "default", "", "", Map.of("large", "true")),
+                    new Pool()));
+        Config plain = connect("plain", new Pool());
+
+        for (int size = 2; size <= 4; size++) {
+            String value = Integer.toString(size);
+            ok(release("size=" + value) + STAGED);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> plain.getString("size", "").equals(value));
+            ok("rollout advance " + environment + " " + (size - 1));
+            ok("rollout watch " + environment + " " + (size - 1));
+        }
+        assertThat(fleet).allMatch(each -> each.getString("size", "").equals("7"));
+    }
+
+    @Test
+    void emergencyValue_isNamedByARollbackThatUndoesIt_andByARuleThatOverridesIt() {
+        ok("set " + file + " size 2 --emergency -m incident");
+
+        assertThat(node.cli()
+                        .run("size=1\n", "canary", "set", file, "trial", "--percent", "50", "-f", "-")
+                        .toString())
+                .contains("overrides the emergency value of size");
+        assertThat(ok("rollback " + file + " 2")).contains("undid the emergency value of size");
     }
 
     @Test

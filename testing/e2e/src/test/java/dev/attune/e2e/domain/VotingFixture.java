@@ -47,6 +47,10 @@ abstract class VotingFixture extends SharedNodeFixture {
     }
 
     Config connect(String id, ConfigParticipant participant) {
+        return connect(InstanceSpec.of(id, environment, "orders"), participant);
+    }
+
+    Config connect(InstanceSpec instance, ConfigParticipant participant) {
         AttuneClient client = AttuneClient.builder()
                 .endpoints(node.cli().endpoints())
                 .token(node.cli().token())
@@ -54,7 +58,7 @@ abstract class VotingFixture extends SharedNodeFixture {
                 .startTimeout(Duration.ofMinutes(1))
                 .build();
         clients.add(client);
-        Config config = client.config(InstanceSpec.of(id, environment, "orders"));
+        Config config = client.config(instance);
         config.participate(participant);
         return config;
     }

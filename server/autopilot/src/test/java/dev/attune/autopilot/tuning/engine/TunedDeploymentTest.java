@@ -135,8 +135,6 @@ class TunedDeploymentTest {
         tuneTo("120");
 
         assertThat(deploy(adopted).tuned()).extracting(TunedKey::declared).containsExactly("150");
-        deploy(REPOSITORY);
-        deploy(adopted);
         assertThat(fixture.value()).isEqualTo("120");
         assertThat(nextRefusal()).isNotEqualTo("PINNED");
     }
@@ -157,7 +155,18 @@ class TunedDeploymentTest {
     }
 
     @Test
+    void valueOfAThresholdIsDeclared_theEarlierOneCanBeDeclaredAgain() {
+        deploy(REPOSITORY.replace("256", "150"));
+        deploy(REPOSITORY);
+
+        assertThat(fixture.value()).isEqualTo("256");
+    }
+
+    @Test
     void downloadedFileIsReleased_repositoryStillCountsAsUnchanged() {
+        fixture.put(
+                TuningFixture.POLICIES,
+                POLICY.replaceFirst("steps: .*", "goal: {metric: 'avg(heap, 30s)', below: 0.8, gain: 0.0005}"));
         deploy(REPOSITORY.replace("256", "150").replace("red", "blue"));
         deploy(REPOSITORY);
 

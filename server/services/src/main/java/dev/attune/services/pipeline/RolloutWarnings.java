@@ -49,7 +49,9 @@ final class RolloutWarnings {
         boolean restarted = RunningRollouts.listProgress(view, environment, number)
                 .anyMatch(each -> each.restarted() && each.state() != InstanceState.REVERTED);
         return "this write ended rollout " + number + " of " + environment
-                + (restarted ? "; the instances that it has restarted keep its values until their next restart" : "");
+                + (restarted
+                        ? "; the instances that it has restarted keep its values until you run attune restart"
+                        : "");
     }
 
     private static String describeRunning(FileSnapshot snapshot) {

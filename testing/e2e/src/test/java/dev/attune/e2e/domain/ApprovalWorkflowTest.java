@@ -25,8 +25,8 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
         assertThat(ok("get merge/a/app.yaml")).isEqualTo("size: 2\nname: y\n");
         ok("change rollback merge " + name);
         assertThat(ok("get merge/a/app.yaml")).isEqualTo("size: 2\nname: x\n");
-        assertThat(exits(4, "change rollback merge " + size))
-                .contains("has been modified since this change", "attune rollback merge/a/default/app.yaml RELEASE");
+        assertThat(exits(4, "change rollback merge " + name)).contains("a later write has changed name");
+        assertThat(exits(1, "change rollback merge " + size)).contains("undoes more than the last release");
     }
 
     @Test

@@ -2,9 +2,11 @@ package dev.attune.workflows;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.apply.SourceStopRequest;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
@@ -16,6 +18,7 @@ import dev.attune.services.changes.ChangeService;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.publish.FileServices;
+import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.ApplyService;
@@ -29,7 +32,13 @@ import java.util.Set;
 final class ApplyAndCatalogRows {
     private ApplyAndCatalogRows() {}
 
-    static void add(ServiceMatrix matrix, Keyspace store, FileServices files, ChangeService changes, Audit audit) {
+    static void add(
+            ServiceMatrix matrix,
+            Keyspace store,
+            FileServices files,
+            ChangeService changes,
+            Audit audit,
+            RolloutOperations rollouts) {
         KeyspaceClient reads = new KeyspaceClient(store);
         ApplyService apply = new ApplyService(
                 store,
@@ -38,7 +47,8 @@ final class ApplyAndCatalogRows {
                 Secrets.none(),
                 new SettingsService(reads, audit),
                 changes,
-                audit);
+                audit,
+                rollouts);
         SourceRef source = new SourceRef("prod", "git");
         Set<Verb> edit = Set.of(Verb.EDIT);
         matrix.row(
@@ -66,6 +76,11 @@ final class ApplyAndCatalogRows {
                 edit,
                 by -> apply.update(by, source, new SourceUpdate(List.of(), List.of(), List.of())));
 
+        matrix.row("ApplyService.stop/3", Set.of(Verb.RELEASE), by -> apply.stop(by, source, new SourceStopRequest(1)));
+        matrix.row(
+                "ApplyService.recordCommit/3",
+                edit,
+                by -> apply.recordCommit(by, source, new AppliedCommit("0".repeat(40), "", List.of())));
         CatalogService catalog = new CatalogService(reads, files.reader(), audit);
         matrix.row("CatalogService.describe/3", Set.of(Verb.READ), by -> catalog.describe(by, "prod", "orders"));
         matrix.row(

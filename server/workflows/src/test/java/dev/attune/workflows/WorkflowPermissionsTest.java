@@ -21,6 +21,7 @@ import dev.attune.services.publish.FileServices;
 import dev.attune.services.retention.ReleaseRetention;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.RolloutNode;
+import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.search.FileSearch;
 import dev.attune.services.secrets.Secrets;
@@ -89,8 +90,8 @@ final class WorkflowPermissionsTest {
         InstanceService fleet = new InstanceService(instances, files.reader());
         ChangeService changes = new ChangeService(reads, files.pipeline(), rollouts.service(), audit, clock);
 
-        promotions(files, new SettingsService(reads, audit), changes);
-        ApplyAndCatalogRows.add(matrix, store, files, changes, audit);
+        promotions(files, new SettingsService(reads, audit), changes, rollouts.service());
+        ApplyAndCatalogRows.add(matrix, store, files, changes, audit, rollouts.service());
         OverviewService overview = new OverviewService(new OverviewService.Sources(
                 files.reader(),
                 new SettingsService(reads, audit),
@@ -122,12 +123,19 @@ final class WorkflowPermissionsTest {
         bulk(new BulkFileService(files.reader(), new SettingsService(reads, audit), retention));
     }
 
-    private void promotions(FileServices files, SettingsService settings, ChangeService changes) {
+    private void promotions(
+            FileServices files, SettingsService settings, ChangeService changes, RolloutOperations rollouts) {
         DraftRequest draft = new DraftRequest("a: 1", null, null, null);
         matrix.row(
                 "DraftService.edit/3", Set.of(Verb.READ), by -> new DraftService(files.reader()).edit(by, FILE, draft));
         var service = new PromotionService(
-                new KeyspaceClient(store), files, settings, changes, Secrets.none(), new Audit(Clock.systemUTC()));
+                new KeyspaceClient(store),
+                files,
+                settings,
+                changes,
+                Secrets.none(),
+                new Audit(Clock.systemUTC()),
+                rollouts);
         PromotionScope scope = new PromotionScope("staging", "prod", "orders", "", "");
         matrix.row("PromotionService.compare/2", Set.of(Verb.READ), by -> service.compare(by, scope));
         var request =

@@ -1,10 +1,13 @@
 package dev.attune.cli.apply;
 
+import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.FileProblem;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.cli.migration.ImportedEnvironment;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What applying a source would do.
@@ -13,6 +16,8 @@ import java.util.Set;
  * @param problems the files that cannot be released
  * @param releasing the number of files whose desired content is in a rollout
  * @param ownership the files that the source adopts and forgets, and the changes that it tracked before this run
+ * @param rollouts the running rollouts that deliver values of the source, and the obsolete ones. A plan for a release has stopped those
+ * @param commit the commit to record as applied; null if there is no new one
  */
 public record ApplyPlan(
         ImportedEnvironment imported,
@@ -21,7 +26,9 @@ public record ApplyPlan(
         int unchanged,
         int releasing,
         List<String> notes,
-        SourceUpdate ownership) {
+        SourceUpdate ownership,
+        List<SourceRollout> rollouts,
+        @Nullable AppliedCommit commit) {
     private static final int PROBLEMS_SHOWN = 20;
 
     /**
@@ -34,6 +41,14 @@ public record ApplyPlan(
 
     public List<PlannedFile> files() {
         return changes.stream().flatMap(each -> each.files.stream()).toList();
+    }
+
+    /** Returns the rollouts that deliver values of the source. */
+    public List<Long> listContinuing() {
+        return rollouts.stream()
+                .filter(each -> !each.obsolete())
+                .map(SourceRollout::number)
+                .toList();
     }
 
     public boolean hasDrift() {

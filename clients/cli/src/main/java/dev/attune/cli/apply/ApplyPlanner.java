@@ -1,6 +1,7 @@
 package dev.attune.cli.apply;
 
 import dev.attune.api.ApiValues;
+import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DesiredSettings;
 import dev.attune.api.apply.DriftRequest;
@@ -10,6 +11,7 @@ import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.ManagedPath;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.ValidChange;
@@ -24,6 +26,7 @@ import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -34,11 +37,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one plan: compares a source with its environment, and validates the differences. Changes nothing. */
+/** Makes one plan: compares a source with its environment, and validates the differences. Releases nothing. */
 public final class ApplyPlanner {
     private static final int CHANGES_PER_REQUEST = 10;
 
@@ -51,6 +55,9 @@ public final class ApplyPlanner {
     private final Set<String> notes = new LinkedHashSet<>();
     private final List<ManagedPath> adopt = new ArrayList<>();
     private final List<String> forget = new ArrayList<>();
+    private final Map<Long, SourceRollout> rollouts = new TreeMap<>();
+    private List<DesiredFile> deletions = List.of();
+    private CommitOrder commits;
     private List<String> deleteSecrets = List.of();
     private List<String> undoEmergency = List.of();
     private Set<String> emergencies = Set.of();
@@ -73,7 +80,7 @@ public final class ApplyPlanner {
         this.imported = imported;
         this.terminal = terminal;
         this.from = imported.from().isEmpty() ? null : imported.from();
-        notes.addAll(imported.notes());
+        this.commits = new CommitOrder(source, Optional.empty(), Map.of(), false);
     }
 
     /** Lets the source delete the secrets with these keys. */
@@ -96,17 +103,67 @@ public final class ApplyPlanner {
 
     /** Also deletes these files, whichever source manages them. Fails unless the given releases are current. */
     public ApplyPlanner delete(Map<Coordinate, Long> releases) {
-        compare(releases.entrySet().stream()
-                        .map(each ->
-                                new DesiredFile(PlannedFile.pathOf(each.getKey()), null, null, each.getValue(), null))
-                        .toList())
-                .forEach(this::add);
+        deletions = releases.entrySet().stream()
+                .map(each -> new DesiredFile(PlannedFile.pathOf(each.getKey()), null, null, each.getValue(), null))
+                .toList();
         return this;
     }
 
-    /** @param release whether the plan is about to be carried out */
+    /** Checks and records the Git commit that the files come from. */
+    public ApplyPlanner commit(CommitOrder order) {
+        commits = order;
+        return this;
+    }
+
+    /**
+     * @param release whether the plan is about to be carried out. The source's obsolete rollouts are then stopped first, because neither a freeze nor
+     *     an invalid file may keep a reverted value spreading
+     */
     public ApplyPlan plan(PruneRule prune, boolean release) throws IOException, InterruptedException {
         SourceState state = source.read();
+        List<String> remarks = new ArrayList<>(imported.notes());
+        AppliedCommit commit = commits.check(state.commit(), remarks::add);
+        compareAll(state, prune);
+        List<SourceRollout> stopped = rollouts.values().stream()
+                .filter(each -> release && each.obsolete())
+                .toList();
+        if (!stopped.isEmpty()) {
+            stop(stopped, commit);
+            state = source.read();
+            compareAll(state, prune);
+        }
+        List<ApplyPlan.Step> steps = validate(release);
+        remarks.addAll(notes);
+        rollouts.values().forEach(each -> remarks.add(RolloutNotes.describe(each, false)));
+        stopped.forEach(each -> rollouts.put(each.number(), each));
+        return new ApplyPlan(
+                imported,
+                steps,
+                List.copyOf(problems),
+                unchanged,
+                releasing,
+                remarks.stream().distinct().toList(),
+                new SourceUpdate(adopt, forget, state.changes()),
+                List.copyOf(rollouts.values()),
+                commit);
+    }
+
+    private void stop(List<SourceRollout> obsolete, @Nullable AppliedCommit commit) {
+        List<SourceRollout> ending = new ArrayList<>();
+        for (SourceRollout each : obsolete) {
+            if (!source.stop(each.number())) ending.add(each);
+            terminal.say(RolloutNotes.describe(each, true));
+        }
+        source.recordCommit(commit);
+        while (!ending.isEmpty()) ending.removeIf(each -> source.stop(each.number()));
+    }
+
+    /** Replaces the result of an earlier comparison. */
+    private void compareAll(SourceState state, PruneRule prune) throws IOException, InterruptedException {
+        List.of(differing, problems, notes, adopt, forget, rollouts.values()).forEach(Collection::clear);
+        unchanged = 0;
+        releasing = 0;
+        compare(deletions).forEach(this::add);
         emergencies = Set.copyOf(ApiValues.orEmpty(state.emergencies()));
         boolean omitSecrets = from != null
                 && !from.equals(source.environment())
@@ -133,15 +190,6 @@ public final class ApplyPlanner {
                     .forEach(warning -> notes.add("warning: " + each.path() + ": " + warning));
         planDeletions(absent, prune);
         if (imported.settings() == null) PublicFileInference.apply(differing, notes);
-        List<ApplyPlan.Step> steps = validate(release);
-        return new ApplyPlan(
-                imported,
-                steps,
-                List.copyOf(problems),
-                unchanged,
-                releasing,
-                List.copyOf(notes),
-                new SourceUpdate(adopt, forget, state.changes()));
     }
 
     private DesiredFile describe(Map.Entry<Coordinate, byte[]> file, boolean omitSecrets) {
@@ -187,6 +235,8 @@ public final class ApplyPlanner {
 
     private void add(PlannedFile file) {
         FileDrift drift = file.drift();
+        for (SourceRollout each : ApiValues.orEmpty(drift.rollouts()))
+            rollouts.merge(each.number(), each, (one, other) -> one.obsolete() ? one : other);
         if (drift.kind() == DriftState.REFUSED)
             problems.add(new FileProblem(file.path(), String.valueOf(drift.problem())));
         else if (drift.kind() == DriftState.RELEASING) releasing++;

@@ -44,8 +44,8 @@ public final class PlanExecutor {
         String from = plan.imported().from().isEmpty() ? null : plan.imported().from();
         List<SourceChange> changes = new ArrayList<>();
         Set<PlannedFile> waiting = new HashSet<>();
-        // A rollout that has not committed may still fail, so no later change starts.
-        boolean blocked = plan.releasing() > 0;
+        // A rollout that has not committed may still fail, so no later change of this plan starts.
+        boolean blocked = false;
         int released = 0;
         // The last change that was released without a rollout, which reports its own keys.
         String delivered = null;
@@ -63,6 +63,7 @@ public final class PlanExecutor {
                             retry,
                             step.files().stream().map(PlannedFile::desired).toList(),
                             rollouts.findRequested()));
+                    if (changes.isEmpty()) source.recordCommit(plan.commit());
                     if (PlanResult.isReleased(change)) delivered = change.id();
                     if (change.releasable()) change = rollouts.start(change);
                     blocked = rollout && !PlanResult.isReleased(change);
@@ -80,6 +81,7 @@ public final class PlanExecutor {
                             + " files were released before this. Run the command again to continue.",
                     e);
         }
+        if (changes.isEmpty()) source.recordCommit(plan.commit());
         new KeyStatusReport(source.client())
                 .describeChange(source.environment(), delivered, plan.files().size())
                 .forEach(terminal::say);
@@ -89,7 +91,7 @@ public final class PlanExecutor {
     private List<String> updateSource(ApplyPlan plan, List<SourceChange> changes) {
         SourceUpdate before = plan.ownership();
         List<String> forget = new ArrayList<>(before.forget());
-        List<String> keep = new ArrayList<>(plan.releasing() > 0 ? before.keepChanges() : List.of());
+        List<String> keep = new ArrayList<>();
         for (int i = 0; i < changes.size(); i++) {
             if (!PlanResult.isReleased(changes.get(i))) keep.add(changes.get(i).id());
             else

@@ -1,5 +1,6 @@
 package dev.attune.cli.apply;
 
+import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.apply.DryRunRequest;
@@ -7,6 +8,8 @@ import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceStopRequest;
+import dev.attune.api.apply.SourceStopResponse;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
@@ -25,6 +28,7 @@ import dev.attune.model.config.Names;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of one source. */
 public final class SourceClient {
@@ -138,6 +142,26 @@ public final class SourceClient {
         ChangeInfo change = client.get(ApiPath.environment(environment).resolve("changes", id), ChangeInfo.class)
                 .body();
         return new SourceChange(change.id(), change.state(), Objects.requireNonNullElse(change.note(), ""), false);
+    }
+
+    /** Stops a rollout of this source, and returns whether it has ended after a few seconds. */
+    boolean stop(long rollout) {
+        return client.call(
+                        ApiRequest.json("POST", path.resolve("stop"), new SourceStopRequest(rollout)),
+                        SourceStopResponse.class)
+                .body()
+                .ended();
+    }
+
+    /** @param commit null if there is nothing to record */
+    void recordCommit(@Nullable AppliedCommit commit) {
+        if (commit == null) return;
+        try {
+            client.call(ApiRequest.json("POST", path.resolve("commit"), commit), AppliedCommit.class);
+        } catch (AttuneException e) {
+            // A node of an earlier version lacks the route.
+            if (e.code() != ErrorCode.NOT_FOUND) throw e;
+        }
     }
 
     WithdrawnChanges update(SourceUpdate update) {

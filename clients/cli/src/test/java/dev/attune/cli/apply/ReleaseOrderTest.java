@@ -28,7 +28,7 @@ final class ReleaseOrderTest {
                         deleted ? null : Base64.getEncoder().encodeToString(content.getBytes(StandardCharsets.UTF_16)),
                         1L,
                         null),
-                new FileDrift(path, deleted ? "DELETED" : "CHANGED", 1, false, "", content, null, null, null));
+                new FileDrift(path, deleted ? "DELETED" : "CHANGED", 1, false, "", content, null, null, null, null));
     }
 
     private static List<List<String>> group(List<PlannedFile> files) {

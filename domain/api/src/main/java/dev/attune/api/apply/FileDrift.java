@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param after the desired content, likewise
  * @param problem why the file is refused, or else a warning for which the contents are withheld
  * @param warnings further warnings; null for none
+ * @param rollouts null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FileDrift(
@@ -25,7 +26,22 @@ public record FileDrift(
         @Nullable String before,
         @Nullable String after,
         @Nullable String problem,
-        @Nullable List<String> warnings) {
+        @Nullable List<String> warnings,
+        @Nullable List<SourceRollout> rollouts) {
+    public FileDrift withRollouts(List<SourceRollout> running) {
+        return new FileDrift(
+                path,
+                state,
+                base,
+                settingsChanged,
+                source,
+                before,
+                after,
+                problem,
+                warnings,
+                running.isEmpty() ? null : running);
+    }
+
     public DriftState kind() {
         return DriftState.valueOf(state);
     }

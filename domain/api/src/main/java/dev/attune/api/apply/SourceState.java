@@ -1,5 +1,6 @@
 package dev.attune.api.apply;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,5 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param emergencies the paths of the environment's files with an emergency release, a rollback or a stopped rollout
  *     that their source has not caught up with
+ * @param commit null if the source has applied no commit
  */
-public record SourceState(List<ManagedPath> files, List<String> changes, @Nullable List<String> emergencies) {}
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record SourceState(
+        List<ManagedPath> files,
+        List<String> changes,
+        @Nullable List<String> emergencies,
+        @Nullable AppliedCommit commit) {}

@@ -2,6 +2,7 @@ package dev.attune.api.promotion;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.attune.api.apply.SourceRollout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,8 @@ public record PromoteResponse(
         @Nullable String change,
         @Nullable Long rollout,
         List<File> files,
-        @JsonPropertyDescription("The earlier requests of this promotion that were closed.") @Nullable List<String> withdrawn) {
+        @JsonPropertyDescription("The earlier requests of this promotion that were closed.") @Nullable List<String> withdrawn,
+        @JsonPropertyDescription("The running rollouts of earlier runs. A release stops the obsolete ones.") @Nullable List<SourceRollout> earlierRollouts) {
     /** A file that differs. If it is changed, its new content has the secrets encrypted for the target. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record File(

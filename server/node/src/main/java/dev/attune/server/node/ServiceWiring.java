@@ -139,7 +139,9 @@ final class ServiceWiring {
         new ChangeRoutes(changes).mount(table);
         new TimeRollbackRoutes(new TimeRollbackService(reads, fileServices.pipeline(), changes, audit)).mount(table);
         new DraftRoutes(new DraftService(files)).mount(table);
-        new PromotionRoutes(new PromotionService(reads, fileServices, settings, changes, secrets, audit)).mount(table);
+        new PromotionRoutes(new PromotionService(
+                        reads, fileServices, settings, changes, secrets, audit, rollouts.service()))
+                .mount(table);
         leader.every(1, "scheduled-releases", changes::releaseDue);
 
         new ApplyRoutes(new ApplyService(
@@ -149,7 +151,8 @@ final class ServiceWiring {
                         secrets,
                         settings,
                         changes,
-                        audit))
+                        audit,
+                        rollouts.service()))
                 .mount(table);
         new CatalogRoutes(new CatalogService(reads, files, audit)).mount(table);
         OverviewService.Sources waiting = new OverviewService.Sources(

@@ -7,9 +7,11 @@ import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.ValidChange;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.AttuneException;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
@@ -62,8 +64,17 @@ final class ApplyDryRun {
 
     DryRunResponse run(List<List<DesiredFile>> changes) {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
+        preparer.findObsoleteRollouts(changes.stream().flatMap(List::stream).toList());
         for (List<DesiredFile> each : changes) check(each, source.selectRules(rules, each));
         return new DryRunResponse(valid, problems);
+    }
+
+    private void endRollouts(Coordinate file) {
+        preparer.findPointerAfterStops(file).ifPresent(pointer -> {
+            Operation put = Operation.Put.of(FileKeys.pointer(file), pointer.encode());
+            Futures.await(
+                    keyspace.write(new Command.Mutate(null, new Operation.Txn(List.of(), List.of(put), List.of()))));
+        });
     }
 
     /** Returns what the valid files would store. */
@@ -80,6 +91,7 @@ final class ApplyDryRun {
                 report(desired, failure);
             }
         }
+        files.forEach(each -> endRollouts(each.file()));
         release(files);
     }
 

@@ -3,6 +3,7 @@ package dev.attune.workflows.apply;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.apply.DryRunRequest;
@@ -11,6 +12,8 @@ import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceStopRequest;
+import dev.attune.api.apply.SourceStopResponse;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
@@ -77,6 +80,13 @@ public final class ApplyRoutes implements Routes {
                         .returns(202, SourceChange.class)
                         .summary(
                                 "Submits files and their settings as one change, or returns the same change if it is waiting."));
+        table.add(post("/stop", "stopSourceRollout", SourceStopRequest.class, service::stop)
+                .needs(Verb.RELEASE)
+                .returns(200, SourceStopResponse.class)
+                .summary("Stops a rollout of the source, whose values the source no longer has."));
+        table.add(post("/commit", "recordSourceCommit", AppliedCommit.class, service::recordCommit)
+                .returns(200, AppliedCommit.class)
+                .summary("Stores the Git commit that the source has applied."));
         table.add(post("", "updateSource", SourceUpdate.class, service::update)
                 .returns(200, WithdrawnChanges.class)
                 .summary("Updates which files a source manages, and withdraws its obsolete changes."));

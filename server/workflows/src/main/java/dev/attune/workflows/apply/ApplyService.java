@@ -3,6 +3,7 @@ package dev.attune.workflows.apply;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
+import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftResponse;
@@ -15,6 +16,8 @@ import dev.attune.api.apply.ManagedPath;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceStopRequest;
+import dev.attune.api.apply.SourceStopResponse;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
@@ -22,6 +25,7 @@ import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.api.transfer.ImportCheckResponse;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
+import dev.attune.config.record.Records;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.config.Coordinate;
@@ -43,6 +47,7 @@ import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
@@ -56,7 +61,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The steps that make an environment match a source: compare, dry run, submit each change, update the source. A step holds no state
+ * The steps that make an environment match a source: compare, stop obsolete rollouts, dry run, submit each change, update the source. A step holds no state
  * on its node, so any node serves any step. Thread-safe; blocks.
  */
 public final class ApplyService {
@@ -67,7 +72,7 @@ public final class ApplyService {
     private final Function<Keyspace, WritePipeline> pipelines;
     private final WritePipeline pipeline;
     private final DeclaredValues declared;
-    private final Secrets secrets;
+    private final FilePreparer.Services services;
     private final SettingsService settings;
     private final SourceChanges changes;
     private final Audit audit;
@@ -81,13 +86,14 @@ public final class ApplyService {
             Secrets secrets,
             SettingsService settings,
             ChangeService changes,
-            Audit audit) {
+            Audit audit,
+            RolloutOperations rollouts) {
         this.keyspace = keyspace;
         this.store = new KeyspaceClient(keyspace);
         this.pipelines = pipelines;
         this.pipeline = pipelines.apply(keyspace);
         this.declared = declared;
-        this.secrets = secrets;
+        this.services = new FilePreparer.Services(store, pipeline, declared, secrets, rollouts);
         this.settings = settings;
         this.audit = audit;
         this.secretReads = new SecretReadLog(store, audit);
@@ -116,7 +122,10 @@ public final class ApplyService {
                         .filter(file -> caller.rights().allows(Verb.READ, file))
                         .map(file -> file.application() + "/" + file.cluster() + "/" + file.file())
                         .sorted()
-                        .toList());
+                        .toList(),
+                store.one(source.commitKey(), ReadLevel.STALE)
+                        .map(stored -> Records.read(stored.value(), AppliedCommit.class))
+                        .orElse(null));
     }
 
     /** Returns the source that manages a file, and the values that it must not overwrite. */
@@ -154,35 +163,52 @@ public final class ApplyService {
         requireCount(request.files(), DriftRequest.FILES_PER_REQUEST);
         AtomicLong diffBytes = new AtomicLong();
         ReadLevel level = catchUp(source);
-        FilePreparer preparer =
-                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
-        List<FileDrift> found = request.files().stream()
+        FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
+        preparer.findObsoleteRollouts(request.files());
+        return new DriftResponse(request.files().stream()
                 .map(desired -> {
-                    try {
-                        PreparedFile file = preparer.prepare(desired);
-                        boolean adopts = declared.adoptsTunedValue(file.file(), FilePreparer.decode(desired), level);
-                        return file.toDrift(
-                                file.needsRelease()
-                                        && diffBytes.addAndGet(
-                                                        (long) file.current().size()
-                                                                + file.content().size())
-                                                <= DIFF_BYTES_MAX,
-                                adopts);
-                    } catch (RuntimeException failure) {
-                        return new FileDrift(
-                                desired.path(),
-                                DriftState.REFUSED.name(),
-                                0,
-                                false,
-                                "",
-                                null,
-                                null,
-                                FilePreparer.describeRefusal(source.file(desired.path()), failure),
-                                null);
-                    }
+                    Coordinate file = source.file(desired.path());
+                    return compareFile(preparer, file, desired, level, diffBytes)
+                            .withRollouts(preparer.describeRollouts(file));
                 })
-                .toList();
-        return new DriftResponse(found);
+                .toList());
+    }
+
+    private FileDrift compareFile(
+            FilePreparer preparer, Coordinate address, DesiredFile desired, ReadLevel level, AtomicLong diffBytes) {
+        try {
+            PreparedFile file = preparer.prepare(desired);
+            if (!file.needsRelease())
+                file = preparer.findObsolete(address).stream()
+                        .findFirst()
+                        .map(file::asRevertOf)
+                        .orElse(file);
+            boolean withContents = file.needsRelease()
+                    && diffBytes.addAndGet((long) file.current().size()
+                                    + file.content().size())
+                            <= DIFF_BYTES_MAX;
+            return file.toDrift(withContents, declared.adoptsTunedValue(address, FilePreparer.decode(desired), level));
+        } catch (RuntimeException failure) {
+            String problem = FilePreparer.describeRefusal(address, failure);
+            return new FileDrift(
+                    desired.path(), DriftState.REFUSED.name(), 0, false, "", null, null, problem, null, null);
+        }
+    }
+
+    /** Stops a rollout of the source, and waits a few seconds for its end. Idempotent. */
+    public SourceStopResponse stop(Principal caller, SourceRef source, SourceStopRequest request) {
+        caller.require(List.of(Verb.RELEASE), source.environment(), "", "");
+        SourceRollouts rollouts =
+                new SourceRollouts(store, services.rollouts(), source.environment(), source.changeKey(""));
+        rollouts.stop(caller, request.rollout());
+        return new SourceStopResponse(rollouts.awaitEnd(request.rollout()));
+    }
+
+    /** Stores the commit that the source has applied, and returns it. */
+    public AppliedCommit recordCommit(Principal caller, SourceRef source, AppliedCommit commit) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        write(List.of(Operation.Put.of(source.commitKey(), Records.write(commit))));
+        return commit;
     }
 
     /** Reports what importing these files would do. Writes only audit records. */
@@ -194,7 +220,7 @@ public final class ApplyService {
         SourceRef source = new SourceRef(environment, "import");
         ReadLevel level = catchUp(source);
         ImportPreview preview = new ImportPreview(
-                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from()),
+                new FilePreparer(services, level, caller, source, request.from()),
                 request,
                 file -> declared.findTuned(file, level),
                 file -> secretReads.recordCopy(
@@ -239,8 +265,7 @@ public final class ApplyService {
     }
 
     private ApplyDryRun startDryRun(Principal caller, SourceRef source, DryRunRequest request, ReadLevel level) {
-        FilePreparer preparer =
-                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
+        FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
         DryRunKeyspace dry = new DryRunKeyspace(keyspace, level);
         return new ApplyDryRun(dry, pipelines.apply(dry), audit, preparer, caller, source);
     }
@@ -252,8 +277,8 @@ public final class ApplyService {
         if (request.message().length() > Release.MESSAGE_LENGTH_MAX / 2)
             throw FileRequests.invalid("message: too long");
         ReadLevel level = catchUp(source);
-        FilePreparer preparer =
-                new FilePreparer(store, level, pipeline, declared, secrets, caller, source, request.from());
+        FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
+        preparer.findObsoleteRollouts(request.files());
         List<PreparedFile> prepared =
                 request.files().stream().map(preparer::prepareRetained).toList();
         for (PreparedFile each : prepared)
@@ -271,6 +296,7 @@ public final class ApplyService {
                 .filter(PreparedFile::needsChange)
                 .toList();
 
+        endRollouts(caller, preparer.rollouts(), files);
         Delivered<SourceChange> submitted = files.isEmpty()
                 ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
                 : changes.submit(caller, source, request, files, rules.approvals() > 0);
@@ -280,6 +306,15 @@ public final class ApplyService {
             declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
         }
         return submitted;
+    }
+
+    /** Ends the rollouts without which these files were planned. An earlier version of the CLI does not stop them itself. */
+    private static void endRollouts(Principal caller, SourceRollouts rollouts, List<PreparedFile> files) {
+        rollouts.listObsolete().forEach(number -> rollouts.stop(caller, number));
+        files.stream()
+                .flatMap(each -> rollouts.findEnding(each.file()).stream())
+                .distinct()
+                .forEach(rollouts::awaitEnd);
     }
 
     /** Updates which files a source manages, and withdraws its obsolete changes. */

@@ -6,6 +6,7 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DesiredSettings;
 import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -22,17 +23,18 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.rollout.plan.FileMove;
-import dev.attune.rollout.record.RolloutKeys;
-import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.record.Phase;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.store.StagedTxn;
@@ -44,8 +46,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,26 +66,28 @@ final class FilePreparer {
     private final String from;
     private final Map<Coordinate, EmergencyValues> emergencies;
     private final Map<Coordinate, StoppedValues> stopped = new HashMap<>();
-    // The releases that each rollout started with.
-    private final Map<Long, Map<Coordinate, Long>> rollouts = new HashMap<>();
+    private final SourceRollouts rollouts;
+    // The rollouts that deliver the values of each prepared file.
+    private final Map<Coordinate, Set<Long>> continuing = new HashMap<>();
     private long currentBytes;
     // Settings, fingerprints of secrets, and what encryption adds to the contents.
     private long addedBytes;
 
-    FilePreparer(
+    /** The services that all requests share. */
+    record Services(
             KeyspaceClient reads,
-            ReadLevel level,
             WritePipeline pipeline,
             DeclaredValues tuning,
             Secrets secrets,
-            Principal caller,
-            SourceRef source,
-            @Nullable String from) {
-        this.reads = reads;
+            RolloutOperations rollouts) {}
+
+    FilePreparer(Services services, ReadLevel level, Principal caller, SourceRef source, @Nullable String from) {
+        this.reads = services.reads;
         this.level = level;
-        this.pipeline = pipeline;
-        this.tuning = tuning;
-        this.secrets = secrets;
+        this.pipeline = services.pipeline;
+        this.tuning = services.tuning;
+        this.secrets = services.secrets;
+        this.rollouts = new SourceRollouts(reads, services.rollouts, source.environment(), source.changeKey(""));
         this.caller = caller;
         this.source = source;
         this.emergencies = EmergencyValues.list(reads, source.environment(), level);
@@ -98,9 +102,75 @@ final class FilePreparer {
         return message.startsWith(prefix) ? message.substring(prefix.length()) : message;
     }
 
+    SourceRollouts rollouts() {
+        return rollouts;
+    }
+
+    /** Finds the source's rollouts that these files contradict. All files are then prepared as if those rollouts had been stopped. */
+    void findObsoleteRollouts(List<DesiredFile> files) {
+        Set<Coordinate> own = rollouts.listOwnFiles();
+        if (own.isEmpty()) return;
+        for (DesiredFile desired : files) {
+            Coordinate file = source.file(desired.path());
+            if (!own.contains(file) || isOnlyValidated(desired)) continue;
+            try {
+                Stored stored = read(file);
+                Format format = merge(stored.settings, desired.settings()).formatOf(file.file());
+                SecretMatcher matcher = new SecretMatcher(secrets, file, caller, stored.managed);
+                Bytes content = desired.base64() == null ? null : resolve(desired, stored, format, matcher).content;
+                for (FileRollout each : rollouts.find(file))
+                    if (rollouts.isOwn(each.number())
+                            && !each.agreesWith(format, content == null ? null : matcher.reuse(content, each.text())))
+                        rollouts.markObsolete(each.number());
+            } catch (AttuneException e) {
+                // An invalid file has no values. Preparing it reports why.
+                if (!REFUSALS.contains(e.code())) throw e;
+            }
+        }
+        addedBytes = 0;
+    }
+
+    private static boolean isOnlyValidated(DesiredFile desired) {
+        return desired.origin() == null && desired.base64() != null;
+    }
+
+    /** Returns the obsolete rollouts of a file. */
+    List<FileRollout> findObsolete(Coordinate file) {
+        List<Long> obsolete = rollouts.listObsolete();
+        return obsolete.isEmpty()
+                ? List.of()
+                : rollouts.find(file).stream()
+                        .filter(each -> obsolete.contains(each.number()))
+                        .toList();
+    }
+
+    /** Returns the obsolete rollouts of a prepared file, and those that deliver its values. */
+    List<SourceRollout> describeRollouts(Coordinate file) {
+        return Stream.concat(
+                        findObsolete(file).stream().map(each -> new SourceRollout(each.number(), true)),
+                        continuing.getOrDefault(file, Set.of()).stream()
+                                .map(number -> new SourceRollout(number, false)))
+                .toList();
+    }
+
+    /** Returns the pointer of a file after the end of its obsolete and failed rollouts; empty if it has none. */
+    Optional<Pointer> findPointerAfterStops(Coordinate file) {
+        Set<Long> ending = rollouts.findEnding(file);
+        return ending.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Transactions(reads).read(level, view -> StoredPointers.readUndone(view, file, ending)));
+    }
+
     /** Fails if the content is invalid, and with {@code CONFLICT} if the file's base is not current. */
     PreparedFile prepare(DesiredFile desired) {
-        Coordinate file = source.file(desired.path());
+        Stored stored = read(source.file(desired.path()));
+        if (desired.base() != null && desired.base() != stored.base())
+            throw new AttuneException(ErrorCode.CONFLICT, stored.file + " was modified after the plan was made.");
+        return compare(desired, stored);
+    }
+
+    private Stored read(Coordinate file) {
         caller.require(file, Verb.EDIT);
         List<Bytes> keys = List.of(
                 FileKeys.pointer(file),
@@ -110,22 +180,18 @@ final class FilePreparer {
         List<KeyValue> found = reads.keys(keys, level);
         addedBytes += measure(found.get(1)) + 3 * measure(found.get(2));
         if (found.get(3) != null) stopped.put(file, StoppedValues.decode(file, found.get(3)));
-        Optional<Pointer> pointer = Optional.ofNullable(found.get(0)).map(Pointer::decode);
+        Optional<Pointer> present = Optional.ofNullable(found.get(0)).map(Pointer::decode);
+        if (present.map(Pointer::hold).isPresent()) rollouts.load();
+        Optional<Pointer> pointer = findPointerAfterStops(file).or(() -> present);
         FileSettings settings = Optional.ofNullable(found.get(1))
                 .map(each -> FileSettings.decode(each.value()))
                 .orElse(FileSettings.NONE);
-        long base = pointer.map(Pointer::stable).orElse(0L);
-        if (desired.base() != null && desired.base() != base)
-            throw new AttuneException(ErrorCode.CONFLICT, file + " was modified after the plan was made.");
-        Optional<StoredRelease> current = readRelease(file, base);
-        return compare(
-                desired,
-                new Stored(
-                        file,
-                        pointer.map(Pointer::locks).orElse(List.of()),
-                        current,
-                        settings,
-                        ManagedFile.decode(found.get(2))));
+        return new Stored(
+                file,
+                pointer.map(Pointer::locks).orElse(List.of()),
+                readRelease(file, pointer.map(Pointer::stable).orElse(0L)),
+                settings,
+                ManagedFile.decode(found.get(2)));
     }
 
     /** Prepares a file that the caller retains. Fails with {@code TOO_LARGE} once the replaced contents take too much memory. */
@@ -155,36 +221,64 @@ final class FilePreparer {
             List<RolloutLock> locks,
             Optional<StoredRelease> current,
             FileSettings settings,
-            ManagedFile managed) {}
+            ManagedFile managed) {
+        long base() {
+            return current.map(each -> each.release().number()).orElse(0L);
+        }
 
-    /** Returns the contents that are being delivered: as they are now, and as they were before other writes were merged into them. */
-    private Stream<Bytes> readIncoming(Stored stored) {
-        Stream<Long> original = stored.locks.stream()
-                .filter(lock -> !lock.isOfWrite())
-                .flatMap(lock -> Stream.ofNullable(rollouts.computeIfAbsent(
-                                lock.rollout(), number -> readRollout(stored.file.environment(), number))
-                        .get(stored.file)));
-        return Stream.concat(stored.locks.stream().map(RolloutLock::release), original)
-                .distinct()
-                .flatMap(number -> readRelease(stored.file, number).stream())
-                .map(each -> each.release().text());
+        boolean hasFormat(Format format) {
+            return current.filter(each -> each.formatOf(file.file()) == format).isPresent();
+        }
     }
 
-    private Map<Coordinate, Long> readRollout(String environment, long number) {
-        return reads.one(RolloutKeys.record(environment, number), level).stream()
-                .flatMap(each -> RolloutRecordCodec.decodeRecord(each.value()).plan().files().stream())
-                .collect(Collectors.toMap(FileMove::file, FileMove::after));
+    /**
+     * A desired content as the server would store it, with encrypted secrets and tuned values.
+     *
+     * @param encrypted the content without the tuned values; null if the source has exactly the current content
+     */
+    private record Resolved(Bytes content, @Nullable Document encrypted, SecretTransfer transfer) {}
+
+    private Resolved resolve(DesiredFile desired, Stored stored, Format format, SecretMatcher matcher) {
+        Coordinate file = stored.file;
+        Bytes given = decode(desired);
+        Bytes current = toText(stored.current);
+        SecretTransfer transfer = new SecretTransfer(given, Map.of(), List.of());
+        if (stored.hasFormat(format) && given.equals(current)) return new Resolved(given, null, transfer);
+        if (!from.equals(file.environment()))
+            transfer = SecretTransfer.plan(
+                    secrets, file, format, given, current, secret -> !Boolean.TRUE.equals(desired.omitSecrets()));
+        // A repeated run must recognize the empty secrets of its waiting change.
+        transfer.unset().values().forEach(matcher::addSupplied);
+        Document encrypted = encrypt(file, format, transfer.content(), matcher);
+        Bytes declared = matcher.reuse(encrypted.bytes(), current);
+        addedBytes += 2L * Math.max(0, declared.size() - given.size());
+        return new Resolved(
+                stored.hasFormat(format) ? tuning.preview(file, declared, level) : declared, encrypted, transfer);
+    }
+
+    /** Returns what remains of a content beside the rollouts that deliver its values; empty if they deliver all of it. A null content is a deletion. */
+    private Optional<Bytes> subtractRollouts(
+            Stored stored, Format format, @Nullable Bytes content, SecretMatcher matcher) {
+        Bytes rest = content;
+        for (FileRollout each : rollouts.find(stored.file)) {
+            Bytes matched = rest == null ? null : matcher.reuse(rest, each.text());
+            if (rollouts.listObsolete().contains(each.number()) || !each.agreesWith(format, matched)) continue;
+            continuing.computeIfAbsent(stored.file, file -> new TreeSet<>()).add(each.number());
+            if (matched == null || (matched.equals(each.text()) && each.phase() != Phase.DO_COMMIT))
+                return Optional.empty();
+            matcher.retain(each.text());
+            rest = each.subtractFrom(format, matched, stored.base());
+        }
+        return Optional.of(Objects.requireNonNullElse(rest, Bytes.EMPTY));
     }
 
     private PreparedFile compare(DesiredFile desired, Stored stored) {
         Coordinate file = stored.file;
         FileSettings settings = merge(stored.settings, desired.settings());
         Format format = settings.formatOf(file.file()).requireAllowedFor(file.file());
-        String base64 = desired.base64();
-        Bytes given = decode(desired);
-        Bytes current = stored.current.map(each -> each.release().text()).orElse(Bytes.EMPTY);
+        Bytes current = toText(stored.current);
         currentBytes += current.size();
-        long base = stored.current.map(each -> each.release().number()).orElse(0L);
+        long base = stored.base();
         SecretMatcher matcher = new SecretMatcher(secrets, file, caller, stored.managed);
         BiFunction<DriftState, Bytes, PreparedFile> result = (state, content) -> new PreparedFile(
                 desired,
@@ -198,42 +292,35 @@ final class FilePreparer {
                 stored.managed.source(),
                 matcher,
                 PreparedFile.Effects.NONE);
-        if (base64 == null) {
-            DriftState state = stored.locks.stream().anyMatch(each -> each.release() == 0)
-                    ? DriftState.RELEASING
-                    : DriftState.DELETED;
-            PreparedFile deletion = result.apply(base == 0 && stored.locks.isEmpty() ? DriftState.SAME : state, given);
-            return deletion.needsRelease() && deletion.source().equals(source.name())
-                    ? deletion.with(new PreparedFile.Effects(
-                            checkStopped(deletion, format).stream().toList(), List.of(), List.of()))
-                    : deletion;
+        if (desired.base64() == null) {
+            if (subtractRollouts(stored, format, null, matcher).isEmpty()
+                    || stored.locks.stream().anyMatch(each -> each.release() == 0))
+                return result.apply(DriftState.RELEASING, Bytes.EMPTY);
+            if (base == 0 && stored.locks.isEmpty()) return result.apply(DriftState.SAME, Bytes.EMPTY);
+            PreparedFile deletion = result.apply(DriftState.DELETED, Bytes.EMPTY);
+            return deletion.with(findEffectsOfDeletion(deletion, format));
         }
-        boolean sameFormat = stored.current
-                .filter(each -> each.formatOf(file.file()) == format)
-                .isPresent();
-        // A current release whose instances have not confirmed it can still be rolled back.
-        DriftState same =
-                stored.locks.stream().anyMatch(lock -> lock.release() == base) ? DriftState.RELEASING : DriftState.SAME;
-        if (sameFormat && given.equals(current)) return result.apply(same, given);
-        SecretTransfer transfer = from.equals(file.environment())
-                ? new SecretTransfer(given, Map.of(), List.of())
-                : SecretTransfer.plan(
-                        secrets, file, format, given, current, secret -> !Boolean.TRUE.equals(desired.omitSecrets()));
-        // A repeated run must recognize the empty secrets of its waiting change.
-        transfer.unset().values().forEach(matcher::addSupplied);
-        Document encrypted = encrypt(file, format, transfer.content(), matcher);
-        stored.current.ifPresent(release -> requireSecretsKept(desired, release, encrypted));
-        Bytes declared = matcher.reuse(encrypted.bytes(), current);
-        addedBytes += 2L * Math.max(0, declared.size() - given.size());
+        Resolved resolved = resolve(desired, stored, format, matcher);
+        Bytes rest = subtractRollouts(stored, format, resolved.content, matcher).orElse(null);
+        if (rest == null || (stored.hasFormat(format) && rest.equals(current))) {
+            // A current release whose instances have not confirmed it can still be rolled back.
+            boolean open =
+                    continuing.containsKey(file) || stored.locks.stream().anyMatch(lock -> lock.release() == base);
+            return open
+                    ? result.apply(DriftState.RELEASING, resolved.content)
+                            .with(PreparedFile.Effects.of(List.of(), resolved.transfer))
+                    : result.apply(DriftState.SAME, current);
+        }
+        Document encrypted = resolved.encrypted;
+        if (encrypted != null) stored.current.ifPresent(release -> requireSecretsKept(desired, release, encrypted));
+        PreparedFile changed = result.apply(
+                base == 0 ? DriftState.NEW : DriftState.CHANGED, isOnlyValidated(desired) ? resolved.content : rest);
+        return changed.with(findEffects(changed, format, resolved.transfer));
+    }
 
-        Bytes content = sameFormat ? tuning.preview(file, declared, level) : declared;
-        if (sameFormat && content.equals(current)) return result.apply(same, content);
-        if (readIncoming(stored)
-                .anyMatch(text -> matcher.reuse(content, text).equals(text)
-                        || matcher.reuse(declared, text).equals(text)))
-            return result.apply(DriftState.RELEASING, content).with(PreparedFile.Effects.of(List.of(), transfer));
-        PreparedFile changed = result.apply(base == 0 ? DriftState.NEW : DriftState.CHANGED, content);
-        return changed.with(findEffects(changed, format, transfer));
+    private PreparedFile.Effects findEffectsOfDeletion(PreparedFile file, Format format) {
+        if (!file.source().equals(source.name())) return PreparedFile.Effects.NONE;
+        return new PreparedFile.Effects(checkStopped(file, format).stream().toList(), List.of(), List.of());
     }
 
     /** Fails if the content undoes an emergency release or repeats a stopped value without permission. A file without an origin is only being validated. */

@@ -68,6 +68,23 @@ record PreparedFile(
                 desired, file, state, content, base, current, settings, storedSettings, source, secrets, found);
     }
 
+    /** Returns an unchanged file as the change that it is for the instances of an obsolete rollout. */
+    PreparedFile asRevertOf(FileRollout rollout) {
+        DriftState shown = desired.base64() == null ? DriftState.DELETED : DriftState.CHANGED;
+        return new PreparedFile(
+                desired,
+                file,
+                shown,
+                content,
+                base,
+                rollout.text(),
+                settings,
+                storedSettings,
+                source,
+                secrets,
+                effects);
+    }
+
     boolean needsRelease() {
         return state != DriftState.SAME && state != DriftState.RELEASING;
     }
@@ -168,12 +185,13 @@ record PreparedFile(
                     null,
                     null,
                     "a tuned value becomes the declared value",
+                    null,
                     null);
         String warning = ApiValues.emptyToNull(warnOfSecrets());
         List<String> others = ApiValues.emptyToNull(effects.warnings);
         if (!withContents || !needsRelease() || settings.formatOf(file.file()) == Format.BINARY)
             return new FileDrift(
-                    desired.path(), state.name(), base, changesSettings(), source, null, null, warning, others);
+                    desired.path(), state.name(), base, changesSettings(), source, null, null, warning, others, null);
         String before = TextFile.shown(current);
         Set<String> unchanged = Set.copyOf(Secrets.tokens(before));
         String after = SecretSyntax.ENCRYPTED
@@ -188,6 +206,7 @@ record PreparedFile(
                 Secrets.mask(before),
                 after,
                 warning,
-                others);
+                others,
+                null);
     }
 }

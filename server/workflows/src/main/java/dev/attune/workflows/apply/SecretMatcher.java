@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class SecretMatcher {
     private final Principal caller;
     private final Set<String> suppliedEarlier;
     private final Set<String> supplied = new HashSet<>();
+    private final Set<String> rollingOut = new LinkedHashSet<>();
 
     SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed) {
         this.secrets = secrets;
@@ -74,10 +76,16 @@ final class SecretMatcher {
                                 .orElse(match.group())));
     }
 
+    /** Keeps the fingerprints of the secrets that a rollout delivers, so that a later run still recognizes them. */
+    void retain(Bytes delivered) {
+        rollingOut.addAll(ciphertexts(delivered));
+    }
+
     /** Returns the fingerprints of the secrets in a new and in the current content whose plaintext the caller supplied. */
     List<String> findSupplied(Bytes content, Bytes current) {
         return Stream.concat(
-                        ciphertexts(content).stream().filter(supplied::contains),
+                        Stream.concat(ciphertexts(content).stream(), rollingOut.stream())
+                                .filter(supplied::contains),
                         ciphertexts(current).stream().filter(this::wasSupplied))
                 .map(ManagedFile::fingerprint)
                 .distinct()

@@ -34,6 +34,11 @@ public record SourceRef(String environment, String name) {
         return SystemKeys.of("apply/change/" + this + "/" + suffix);
     }
 
+    /** Returns the key of the commit that the source has applied last. */
+    Bytes commitKey() {
+        return SystemKeys.of("apply/commit/" + this);
+    }
+
     @Override
     public String toString() {
         return environment + "/" + name;

@@ -14,6 +14,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyDifference;
 import dev.attune.config.promotion.KeyPatterns;
@@ -215,6 +216,7 @@ final class FileComparison {
      * @param copySecrets whether the values of secrets are copied although no key names them
      * @param emergency the protected values of the target; null for none
      * @param undoEmergency the keys whose protected or stopped values may be overridden
+     * @param rollingOut the keys that a rollout of an earlier run delivers
      */
     record Selection(
             KeyPatterns keys,
@@ -224,17 +226,20 @@ final class FileComparison {
             @Nullable EmergencyValues emergency,
             StoppedValues stopped,
             List<String> undoEmergency,
-            CompatibilityLevel level) {}
+            CompatibilityLevel level,
+            KeySet rollingOut) {}
 
     /** Plans the promotion of the keys that the selection matches, or of all keys if it has no patterns. */
     Plan plan(Selection selection) {
         KeyPatterns keys = selection.keys;
         boolean all = keys.patterns().isEmpty();
+        if (selection.rollingOut.isWholeFile()) return createPlan(null, List.of(), List.of(), selection);
         if (promotion == null || isEnvironmentSpecific()) return planWholeFile(selection);
         List<KeyDifference> copied = new ArrayList<>();
         List<KeyDifference> skipped = new ArrayList<>();
         for (KeyDifference each : differences) {
             if (!all && !keys.matches(each.key())) continue;
+            if (selection.rollingOut.contains(each.profile(), each.key())) continue;
             boolean wanted = keys.patterns().contains(each.key()) || isCopiedUnnamed(promotion, each, selection);
             if (wanted && !environmentKeys.matchesAnySpelling(each.key())) copied.add(each);
             else skipped.add(each);

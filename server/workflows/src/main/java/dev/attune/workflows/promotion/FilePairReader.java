@@ -74,11 +74,16 @@ final class FilePairReader {
                     && source != null
                     && target != null
                     && source.sha256().equals(target.sha256())) continue;
-            Side from = readSide(caller, scope.toSource(file), source, level);
-            Side to = readSide(caller, file, target, level);
+            Side from = readSide(caller, scope.toSource(file), source == null ? 0 : source.stable(), level);
+            Side to = readSide(caller, file, target == null ? 0 : target.stable(), level);
             visitor.accept(from, to);
         }
         return all.size();
+    }
+
+    /** Returns a release of a file, from this node's state. */
+    Side readRelease(Principal caller, Coordinate file, long release) {
+        return readSide(caller, file, release, ReadLevel.STALE);
     }
 
     /** Returns the current release of a file, from this node's state. */
@@ -112,11 +117,11 @@ final class FilePairReader {
         return pointers;
     }
 
-    private Side readSide(Principal caller, Coordinate file, @Nullable Pointer pointer, ReadLevel level) {
+    private Side readSide(Principal caller, Coordinate file, long release, ReadLevel level) {
         FileSettings stored =
                 settings.filesStartingWith(caller, file, level).getOrDefault(file.file(), FileSettings.NONE);
-        if (pointer == null) return new Side(file, null, stored, List.of());
-        FileView view = files.read(caller, file, pointer.stable(), level);
+        if (release == 0) return new Side(file, null, stored, List.of());
+        FileView view = files.read(caller, file, release, level);
         List<TunedKey> tuned = declared.findTuned(file, level);
         return new Side(file, view, stored, tuned);
     }

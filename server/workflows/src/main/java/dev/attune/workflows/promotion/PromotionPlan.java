@@ -1,6 +1,7 @@
 package dev.attune.workflows.promotion;
 
 import dev.attune.api.ApiValues;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.ReleaseMetadata;
@@ -20,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param origins the messages of the promoted releases, newest first
  * @param authors who wrote the promoted releases
  * @param digest identifies the releases that were compared and the keys that are copied
+ * @param earlierRollouts the running rollouts of earlier runs of this promotion
  */
 record PromotionPlan(
         PromotionScope scope,
         List<FileComparison.Plan> files,
         List<String> origins,
         List<String> authors,
-        String digest) {
+        String digest,
+        List<SourceRollout> earlierRollouts) {
     private static final int DIGEST_CHARACTERS = 12;
     private static final int PART_LENGTH_MAX = Release.MESSAGE_LENGTH_MAX / 4;
 
@@ -49,7 +52,8 @@ record PromotionPlan(
                 change,
                 rollout,
                 files.stream().map(FileComparison.Plan::description).toList(),
-                ApiValues.emptyToNull(withdrawn));
+                ApiValues.emptyToNull(withdrawn),
+                ApiValues.emptyToNull(earlierRollouts));
     }
 
     /** Returns the message of the change. It tells the reviewers where the values come from, and what the diff does not show. */

@@ -115,7 +115,8 @@ final class PromotionReleaser {
         String environment = plan.scope().to();
         Change same = null;
         List<String> withdrawn = new ArrayList<>();
-        for (KeyValue each : store.range(KeyRange.prefix(trackingKey(plan, request, "")), ReadLevel.LINEARIZABLE)) {
+        for (KeyValue each :
+                store.range(KeyRange.prefix(trackingKey(plan.scope(), request, "")), ReadLevel.LINEARIZABLE)) {
             String path = each.key().toUtf8();
             Change change = store.one(
                             Change.key(environment, path.substring(path.lastIndexOf('/') + 1)), ReadLevel.STALE)
@@ -149,10 +150,10 @@ final class PromotionReleaser {
                         && caller.rights().allows(Verb.READ, scope.toSource(file)));
     }
 
-    private static Bytes trackingKey(PromotionPlan plan, PromoteRequest request, String id) {
+    static Bytes trackingKey(PromotionScope scope, PromoteRequest request, String id) {
         String selection =
-                Digests.sha256(Records.write(List.of(plan.scope(), new TreeSet<>(ApiValues.orEmpty(request.keys())))));
-        return SystemKeys.of("promote/change/" + plan.scope().to() + "/" + selection + "/" + id);
+                Digests.sha256(Records.write(List.of(scope, new TreeSet<>(ApiValues.orEmpty(request.keys())))));
+        return SystemKeys.of("promote/change/" + scope.to() + "/" + selection + "/" + id);
     }
 
     private static Bytes identify(PromotionPlan plan, PromoteRequest request) {
@@ -193,7 +194,7 @@ final class PromotionReleaser {
     private Change submit(
             Principal caller, PromotionPlan plan, PromoteRequest request, @Nullable StartRolloutRequest rollout) {
         String id = create(caller, plan, request, rollout);
-        write(Operation.Put.of(trackingKey(plan, request, id), identify(plan, request)));
+        write(Operation.Put.of(trackingKey(plan.scope(), request, id), identify(plan, request)));
         return changes.submit(caller, plan.scope().to(), id);
     }
 

@@ -4,14 +4,17 @@ import static dev.attune.api.ApiValues.orEmpty;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.config.change.Change;
 import dev.attune.config.format.Format;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyPatterns;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryBudget;
@@ -34,9 +37,12 @@ import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
+import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
+import dev.attune.workflows.apply.FileRollout;
+import dev.attune.workflows.apply.SourceRollouts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -63,6 +69,7 @@ public final class PromotionService {
     private final WritePipeline pipeline;
     private final Secrets secrets;
     private final PromotionReleaser releaser;
+    private final RolloutOperations rollouts;
 
     public PromotionService(
             KeyspaceClient store,
@@ -70,7 +77,9 @@ public final class PromotionService {
             SettingsService settings,
             ChangeService changes,
             Secrets secrets,
-            Audit audit) {
+            Audit audit,
+            RolloutOperations rollouts) {
+        this.rollouts = rollouts;
         this.store = store;
         this.files = files.reader();
         this.reader = new FilePairReader(files.reader(), settings, files.declared());
@@ -112,7 +121,12 @@ public final class PromotionService {
         caller.require(List.of(Verb.EDIT), environment, scope.application(), scope.file());
         validate(request);
         Map<Coordinate, EmergencyValues> emergencies = EmergencyValues.list(store, environment, ReadLevel.LINEARIZABLE);
-        PromotionPlan plan = plan(caller, scope, request, emergencies);
+        EarlierRollouts earlier = new EarlierRollouts(
+                new SourceRollouts(store, rollouts, environment, PromotionReleaser.trackingKey(scope, request, "")),
+                file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
+                rollout -> contradicts(caller, scope, request, rollout));
+        if (releases(request)) earlier.stopObsolete(caller);
+        PromotionPlan plan = plan(caller, scope, request, emergencies, earlier);
         if (!"dry-run".equals(request.mode())) {
             emergencies.values().forEach(each -> settle(caller, scope, each));
             StoppedValues.listFiles(store, environment).forEach(each -> forgetStopped(caller, scope, each));
@@ -120,11 +134,41 @@ public final class PromotionService {
         return execute(caller, plan, request);
     }
 
+    private static boolean releases(PromoteRequest request) {
+        return request.mode() == null || request.mode().equals("release");
+    }
+
+    /** A rollout that queues or overrides keeps its content, which must therefore have all values. */
+    private static boolean mergesIntoRollouts(PromoteRequest request) {
+        String ifBusy = request.rollout() == null ? null : request.rollout().taken();
+        return ifBusy == null || ifBusy.equals("refuse");
+    }
+
+    /** Returns whether a promotion onto the content of a rollout would change one of the rollout's keys. */
+    private boolean contradicts(Principal caller, PromotionScope scope, PromoteRequest request, FileRollout rollout) {
+        Coordinate file = rollout.file();
+        FileView source = reader.findCurrent(caller, scope.toSource(file)).orElse(null);
+        StoredRelease delivered = rollout.after();
+        if (source == null || delivered == null) return false;
+        FileComparison comparison = new FileComparison(
+                reader.readRelease(
+                        caller, scope.toSource(file), source.release().number()),
+                reader.readRelease(caller, file, delivered.release().number()),
+                secrets,
+                caller.rights());
+        if (comparison.kind() == DifferenceKind.EQUAL) return false;
+        FileEdit.PutEncrypted put = planFile(
+                        comparison, file, select(request, null, StoppedValues.decode(file, null), KeySet.NONE))
+                .put();
+        return put != null && !rollout.agreesWith(source.format(), put.content());
+    }
+
     private PromotionPlan plan(
             Principal caller,
             PromotionScope scope,
             PromoteRequest request,
-            Map<Coordinate, EmergencyValues> emergencies) {
+            Map<Coordinate, EmergencyValues> emergencies,
+            EarlierRollouts earlier) {
         Set<String> unmatched = new LinkedHashSet<>(orEmpty(request.keys()));
         List<FileComparison.Plan> plans = new ArrayList<>();
         Map<Long, String> origins = new TreeMap<>(Comparator.reverseOrder());
@@ -138,7 +182,11 @@ public final class PromotionService {
             FileComparison.Plan plan = planFile(
                     comparison,
                     target.file(),
-                    select(request, emergencies.get(target.file()), StoppedValues.read(store, target.file())));
+                    select(
+                            request,
+                            emergencies.get(target.file()),
+                            StoppedValues.read(store, target.file()),
+                            mergesIntoRollouts(request) ? earlier.findKeys(target.file()) : KeySet.NONE));
             if (plan.put() != null) {
                 caller.require(target.file(), Verb.EDIT);
                 requireAccepted(caller, source, request);
@@ -173,11 +221,12 @@ public final class PromotionService {
                 plans,
                 origins.values().stream().distinct().toList(),
                 authors.toList(),
-                Digests.sha256(Bytes.utf8(basis.toString())));
+                Digests.sha256(Bytes.utf8(basis.toString())),
+                earlier.describe());
     }
 
     private FileComparison.Selection select(
-            PromoteRequest request, @Nullable EmergencyValues emergency, StoppedValues stopped) {
+            PromoteRequest request, @Nullable EmergencyValues emergency, StoppedValues stopped, KeySet rollingOut) {
         CompatibilityLevel level = pipeline.compatibilityLevel();
         return new FileComparison.Selection(
                 new KeyPatterns(orEmpty(request.keys())),
@@ -187,12 +236,13 @@ public final class PromotionService {
                 emergency,
                 stopped,
                 orEmpty(request.undoEmergency()),
-                level);
+                level,
+                rollingOut);
     }
 
     /** Ends the protection of the emergency values that the source has too. */
     private void settle(Principal caller, PromotionScope scope, EmergencyValues emergency) {
-        if (!maySettle(caller, scope, emergency.file())) return;
+        if (!mayPromote(caller, scope, emergency.file())) return;
         Optional<FileView> source = reader.findCurrent(caller, scope.toSource(emergency.file()));
         emergency.settle(
                 store,
@@ -202,7 +252,7 @@ public final class PromotionService {
 
     /** Forgets the stopped values of a file once no promotion would repeat one, whichever keys it selects. */
     private void forgetStopped(Principal caller, PromotionScope scope, Coordinate file) {
-        if (!maySettle(caller, scope, file)) return;
+        if (!mayPromote(caller, scope, file)) return;
         StoppedValues stopped = StoppedValues.read(store, file);
         Bytes current = reader.findCurrent(caller, file)
                 .map(view -> view.release().text())
@@ -214,7 +264,7 @@ public final class PromotionService {
                 .ifPresent(source -> stopped.forget(store));
     }
 
-    private static boolean maySettle(Principal caller, PromotionScope scope, Coordinate file) {
+    private static boolean mayPromote(Principal caller, PromotionScope scope, Coordinate file) {
         return scope.includes(file)
                 && caller.rights().allows(Verb.EDIT, file)
                 && caller.rights().allows(Verb.READ, scope.toSource(file));
@@ -260,11 +310,20 @@ public final class PromotionService {
 
     private Delivered<PromoteResponse> execute(Principal caller, PromotionPlan plan, PromoteRequest request) {
         List<FileEdit.PutEncrypted> puts = plan.puts();
+        boolean plansStop =
+                !releases(request) && plan.earlierRollouts().stream().anyMatch(SourceRollout::obsolete);
         if (puts.isEmpty()) {
-            boolean releases = request.mode() == null || request.mode().equals("release");
+            if (!releases(request))
+                return Delivered.atOnce(plan.toResponse(plansStop ? "planned" : "unchanged", null, null, List.of()));
             List<String> withdrawn =
-                    releases ? releaser.withdrawObsolete(caller, plan, request).withdrawn() : List.of();
-            return Delivered.atOnce(plan.toResponse("unchanged", null, null, withdrawn));
+                    releaser.withdrawObsolete(caller, plan, request).withdrawn();
+            Long running = plan.earlierRollouts().stream()
+                    .filter(each -> !each.obsolete())
+                    .map(SourceRollout::number)
+                    .findFirst()
+                    .orElse(null);
+            return Delivered.atOnce(
+                    plan.toResponse(running == null ? "unchanged" : "rollout-started", null, running, withdrawn));
         }
         if (request.digest() != null && !request.digest().equals(plan.digest()))
             throw new AttuneException(
@@ -276,7 +335,8 @@ public final class PromotionService {
                     "files: " + puts.size() + " with " + bytes + " bytes (expected: <= " + Change.FILES_MAX
                             + " with <= " + Change.BYTES_MAX + " bytes; promote one "
                             + (plan.scope().application().isEmpty() ? "application" : "file") + " at a time)");
-        pipeline.prepare(plan.toDryRun());
+        if (plansStop) pipeline.checkDraft(plan.toDryRun());
+        else pipeline.prepare(plan.toDryRun());
         // Even a dry run returns the secrets encrypted for the target.
         for (FileComparison.Plan each : plan.files())
             if (each.put() != null)

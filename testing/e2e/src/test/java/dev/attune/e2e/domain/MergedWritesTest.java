@@ -249,10 +249,10 @@ final class MergedWritesTest extends VotingFixture {
     }
 
     @Test
-    void sameCommit_changesNothing() throws Exception {
+    void sourceWithTheValuesOfTheRollout_changesNothing() throws Exception {
         start(new Pool());
         ok("set " + file + " size 2");
-        write("source/app.properties", "size=1\nmode=new\n");
+        write("source/app.properties", "size=2\nmode=new\n");
 
         assertThat(ok("apply " + environment + "/orders source --dry-run")).contains("1 in a rollout");
         assertThat(putAsync("app.properties", "size=2\nmode=old\n").join().statusCode())

@@ -1,8 +1,11 @@
 package dev.attune.cli.command.rollout;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.LevelLookup;
@@ -14,6 +17,7 @@ import dev.attune.cli.output.Terminal;
 import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
@@ -32,6 +36,51 @@ public final class ApplyRollouts {
     /** Returns whether the options release without asking the instances. */
     public boolean isImmediate() {
         return options.strategy == RolloutOptions.Strategy.immediate;
+    }
+
+    /** Makes the plan of a release. */
+    @FunctionalInterface
+    public interface Planning {
+        ApplyPlan plan() throws IOException, InterruptedException;
+    }
+
+    /** Returns a plan. If it needs a rollout that cannot start beside a running one, and the options say to wait, plans again after that has ended. */
+    public ApplyPlan planInTurn(CommandContext context, SourceClient source, Planning planning)
+            throws IOException, InterruptedException {
+        while (true) {
+            ApplyPlan plan = planning.plan();
+            Optional<SourceRollout> running = plan.changes().stream()
+                    .filter(this::waitsForItsTurn)
+                    .flatMap(step -> step.files().stream())
+                    .flatMap(file -> ApiValues.orEmpty(file.drift().rollouts()).stream())
+                    .filter(each -> !each.obsolete())
+                    .findFirst();
+            if (running.isEmpty() || !plan.problems().isEmpty()) return plan;
+            context.terminal()
+                    .say("Waiting for rollout " + running.get().number() + ", which is changing the same file.");
+            follow(context, source.client(), source.environment(), running.get().number());
+        }
+    }
+
+    private boolean waitsForItsTurn(ApplyPlan.Step step) {
+        // A queued rollout keeps its content, which lacks the values of the running one.
+        if (options.ifBusy != null && options.ifBusy != RolloutOptions.IfBusy.refuse) return true;
+        if (options.strategy == null || options.strategy == RolloutOptions.Strategy.policy)
+            return options.wait && !step.rolloutPolicy().isEmpty();
+        return options.wait
+                && (options.strategy == RolloutOptions.Strategy.staged
+                        || options.strategy == RolloutOptions.Strategy.progressive);
+    }
+
+    /** Waits for the rollouts of earlier runs if the user asks for that, and returns whether none is left. */
+    public boolean awaitContinuing(CommandContext context, SourceClient source, ApplyPlan plan)
+            throws InterruptedException {
+        List<Long> continuing = plan.listContinuing();
+        if (continuing.isEmpty()) return plan.releasing() == 0;
+        if (!options.wait || exitCode != 0) return false;
+        for (long number : continuing)
+            exitCode = Math.max(exitCode, follow(context, source.client(), source.environment(), number));
+        return true;
     }
 
     /** Returns an executor for a plan. It waits for each rollout if the user asks for that, or if the plan has several changes. */
@@ -61,19 +110,20 @@ public final class ApplyRollouts {
                         .body()
                         .number();
                 if (options.waits() || plan.changes().size() > 1)
-                    exitCode = new RolloutView(
-                                    onStandardError(context),
-                                    RolloutCommands.path(source.environment()).resolve(number),
-                                    false)
-                            .follow(source.client());
+                    exitCode = follow(context, source.client(), source.environment(), number);
                 return source.readChange(change.id());
             }
         });
     }
 
-    /** Standard output is reserved for the result of the whole command. */
-    private static CommandContext onStandardError(CommandContext context) {
+    /** Waits for a rollout, and returns its exit code. Standard output is reserved for the result of the whole command. */
+    static int follow(CommandContext context, ApiClient client, String environment, long number)
+            throws InterruptedException {
         Terminal own = context.terminal();
-        return context.withTerminal(new Terminal(own.in(), own.err(), own.err(), own.interactive()));
+        CommandContext onStandardError =
+                context.withTerminal(new Terminal(own.in(), own.err(), own.err(), own.interactive()));
+        return new RolloutView(
+                        onStandardError, RolloutCommands.path(environment).resolve(number), false)
+                .follow(client);
     }
 }

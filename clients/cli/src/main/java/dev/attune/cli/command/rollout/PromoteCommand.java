@@ -2,6 +2,7 @@ package dev.attune.cli.command.rollout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.ApiValues;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.promotion.ComparedKey;
@@ -13,6 +14,7 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.DryRunVotes;
 import dev.attune.cli.api.KeyStatusReport;
+import dev.attune.cli.apply.RolloutNotes;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ComparisonText;
 import dev.attune.cli.command.support.CreatesNames;
@@ -28,6 +30,7 @@ import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,6 +98,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
         boolean ask = context.terminal().interactive() && !yes && !dryRun && !context.json();
         ApiResponse<PromoteResponse> response = send(client, pair, dryRun || ask, null, strategy);
         if (!context.json()) context.answer(response, plan -> ComparisonText.format(pair.to(), plan));
+        if (dryRun || ask) announceRollouts(response.body(), false);
         if (dryRun && response.body().outcome().equals("planned")) return finishDryRun(client, pair.to(), response);
         if (ask && response.body().outcome().equals("planned")) {
             if (!context.terminal().confirm("Promote to " + pair.to() + "?")) {
@@ -103,11 +107,14 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
             }
             response = send(client, pair, false, response.body().digest(), strategy);
         }
+        if (!dryRun) announceRollouts(response.body(), true);
         for (String id : ApiValues.orEmpty(response.body().withdrawn()))
             context.terminal().say("Withdrew change " + id + ", which is obsolete.");
         Long number = response.body().rollout();
         if (number != null && rollout.waits())
-            return new RolloutView(context, RolloutCommands.path(pair.to()).resolve(number), false).follow(client);
+            return Math.max(
+                    new RolloutView(context, RolloutCommands.path(pair.to()).resolve(number), false).follow(client),
+                    awaitEarlier(client, pair.to(), response.body()));
         context.answer(response, result -> describeOutcome(pair.to(), result));
         boolean released = response.body().outcome().equals("released");
         new KeyStatusReport(client)
@@ -121,7 +128,21 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                 if (each.keys().stream().anyMatch(ComparedKey::secret))
                     ExposedReleaseOffer.print(
                             context, new Coordinate(pair.to(), each.application(), each.cluster(), each.file()));
-        return 0;
+        return dryRun ? 0 : awaitEarlier(client, pair.to(), response.body());
+    }
+
+    private void announceRollouts(PromoteResponse response, boolean done) {
+        for (SourceRollout each : ApiValues.orEmpty(response.earlierRollouts()))
+            context.terminal().say(RolloutNotes.describe(each, done));
+    }
+
+    private int awaitEarlier(ApiClient client, String environment, PromoteResponse response)
+            throws InterruptedException {
+        int exitCode = 0;
+        for (SourceRollout each : ApiValues.orEmpty(response.earlierRollouts()))
+            if (rollout.wait && !each.obsolete() && !Objects.equals(response.rollout(), each.number()))
+                exitCode = Math.max(exitCode, ApplyRollouts.follow(context, client, environment, each.number()));
+        return exitCode;
     }
 
     private int finishDryRun(ApiClient client, String environment, ApiResponse<PromoteResponse> plan) {
@@ -135,10 +156,16 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                         each.text(),
                         each.base64()))
                 .toList();
-        VoteResponse vote = DryRunVotes.request(
-                client,
-                ApiRequest.json(
-                        "POST", ApiPath.environment(environment).resolve("vote"), new ChangeRequest(null, edits)));
+        boolean stops =
+                ApiValues.orEmpty(plan.body().earlierRollouts()).stream().anyMatch(SourceRollout::obsolete);
+        VoteResponse vote = stops
+                ? new VoteResponse(VoteResponse.UNCHECKED, "not checked: a rollout must stop first")
+                : DryRunVotes.request(
+                        client,
+                        ApiRequest.json(
+                                "POST",
+                                ApiPath.environment(environment).resolve("vote"),
+                                new ChangeRequest(null, edits)));
         ObjectNode report = plan.json().deepCopy();
         report.set("vote", CliJson.tree(vote));
         context.answer(report, () -> describeOutcome(environment, plan.body()));
@@ -182,8 +209,8 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                 "change " + result.change() + " is approved: attune change release " + environment + " "
                         + result.change();
             case "rollout-started" ->
-                "rollout " + result.rollout() + " started; to follow it: attune rollout watch " + environment + " "
-                        + result.rollout();
+                "rollout " + result.rollout() + (result.change() == null ? " continues" : " started")
+                        + "; to follow it: attune rollout watch " + environment + " " + result.rollout();
             default -> result.outcome() + " as change " + result.change() + " of " + environment;
         };
     }

@@ -2,11 +2,13 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceChange;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
+import dev.attune.cli.apply.CommitOrder;
 import dev.attune.cli.apply.PlanExecutor;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
@@ -89,6 +91,11 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             description = "If the plan is too large for one change, release it as several changes. This is not atomic.")
     boolean split;
 
+    @Option(
+            names = "--allow-older",
+            description = "Apply a Git commit although a later one was applied. This undoes the commits between them.")
+    boolean allowOlder;
+
     @Option(names = "--no-diff", description = "List the files without their diffs.")
     boolean noDiff;
 
@@ -139,7 +146,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             List<String> withdrawn,
             List<SkippedFile> leftOut,
             List<String> notes,
-            @Nullable VoteResponse vote) {}
+            @Nullable VoteResponse vote,
+            List<SourceRollout> earlierRollouts) {}
 
     record FileReport(String path, String action, String diff) {}
 
@@ -153,6 +161,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         if (poll.watch && (transfer.copiesSecrets() || !transfer.undoEmergency().isEmpty()))
             throw new IllegalArgumentException(
                     "--copy-secrets and --undo-emergency are for a single run, without --watch");
+        if (poll.watch && allowOlder)
+            throw new IllegalArgumentException("--allow-older is for a single run, without --watch");
         if (markdown != null && !dryRun) throw new IllegalArgumentException("--markdown needs --dry-run");
         String[] names = (location == null ? readEnvironment() : target.replaceFirst("/$", "")).split("/", 2);
         String environment = Names.require("environment", names[0]);
@@ -198,12 +208,10 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         ApplySource.Content content = origin.read();
         SourceClient source = options.connect(context, environment, origin.locate());
         boolean release = !dryRun && !check;
-        ApplyPlan plan = new ApplyPlanner(source, content.files(), context.terminal())
-                .deleteSecrets(deleteSecrets)
-                .copySecrets(transfer.copiesSecrets())
-                // A check reports an emergency release as the difference that it is.
-                .undoEmergency(check ? List.of("*") : transfer.undoEmergency())
-                .plan(pruneRule, release);
+        ApplyPlanner planner = createPlanner(source, content);
+        ApplyPlan plan = release
+                ? rollouts.planInTurn(context, source, () -> planner.plan(pruneRule, true))
+                : planner.plan(pruneRule, false);
         if (plan.changes().size() > 1 && plan.problems().isEmpty() && !split && !check)
             throw new IllegalArgumentException(
                     "nothing was applied. The " + plan.files().size()
@@ -227,8 +235,10 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             Files.writeString(
                     context.workingDirectory().resolve(markdown),
                     PlanMarkdown.describe(environment, plan, vote, !noDiff));
-        if (context.json()) context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result, vote))));
-        else PlanText.describe(result, environment).forEach(context.terminal()::print);
+        if (!context.json()) PlanText.describe(result, environment).forEach(context.terminal()::print);
+        boolean delivered = release && plan.problems().isEmpty() && rollouts.awaitContinuing(context, source, plan);
+        if (context.json())
+            context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result, vote, delivered))));
         plan.requireValid(environment, "nothing was applied");
         if (vote != null) announce(vote, source);
         if (!plan.changes().isEmpty()) warnings.check(vote);
@@ -236,7 +246,17 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             if (release) rules.store(true);
             rules.describe(true).ifPresent(context.terminal()::say);
         }
-        return check && plan.hasDrift() ? DRIFT : rollouts.exitCode();
+        if (check && plan.hasDrift()) return DRIFT;
+        return Math.max(rollouts.exitCode(), result.hasFailed() ? 1 : 0);
+    }
+
+    private ApplyPlanner createPlanner(SourceClient source, ApplySource.Content content) {
+        return new ApplyPlanner(source, content.files(), context.terminal())
+                .deleteSecrets(deleteSecrets)
+                .copySecrets(transfer.copiesSecrets())
+                // A check reports an emergency release or an older commit as the difference that it is.
+                .undoEmergency(check ? List.of("*") : transfer.undoEmergency())
+                .commit(new CommitOrder(source, content.history(), context.environment(), allowOlder || check));
     }
 
     private void announce(VoteResponse vote, SourceClient source) {
@@ -258,14 +278,15 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         return named;
     }
 
-    private Report report(SourceClient source, ApplyPlan plan, PlanResult result, @Nullable VoteResponse vote) {
+    private Report report(
+            SourceClient source, ApplyPlan plan, PlanResult result, @Nullable VoteResponse vote, boolean delivered) {
         List<FileReport> files = plan.files().stream()
                 .map(each -> new FileReport(each.path(), each.action(), noDiff ? "" : PlanText.diff(each)))
                 .toList();
         return new Report(
                 source.environment(),
                 source.name(),
-                outcome(plan, result),
+                outcome(plan, result, delivered),
                 files,
                 plan.unchanged(),
                 plan.problems(),
@@ -273,14 +294,15 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                 result.withdrawn(),
                 plan.imported().skipped(),
                 plan.notes(),
-                vote);
+                vote,
+                plan.rollouts());
     }
 
-    private String outcome(ApplyPlan plan, PlanResult result) {
+    private String outcome(ApplyPlan plan, PlanResult result, boolean delivered) {
         if (!plan.problems().isEmpty()) return "invalid";
-        if (!plan.hasDrift()) return "unchanged";
+        if (!plan.hasDrift() && plan.rollouts().isEmpty()) return "unchanged";
         if (dryRun || check) return "planned";
-        if (rollouts.exitCode() != 0) return "failed";
-        return result.isComplete() && plan.releasing() == 0 ? "released" : "pending";
+        if (rollouts.exitCode() != 0 || result.hasFailed()) return "failed";
+        return result.isComplete() && delivered ? "released" : "pending";
     }
 }

@@ -45,9 +45,9 @@ record FolderSource(Path path, String environment, @Nullable String application,
 
     @Override
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
-        ApplyPlan plan = loop.plan(readFiles(), prune);
+        Optional<GitHistory> history = GitCheckout.findHistory(path);
+        ApplyPlan plan = loop.plan(readFiles(), prune, history);
         plan.requireValid(environment, "nothing was applied");
-        Optional<GitHistory> history = plan.hasDrift() ? GitCheckout.findHistory(path) : Optional.empty();
         String title = history.map(each -> each.head().subject()).orElse("Apply " + path.getFileName());
         return loop.execute(plan, title, history).hasFailed() ? ApplyCommand.DRIFT : 0;
     }

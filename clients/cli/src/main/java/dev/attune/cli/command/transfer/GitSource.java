@@ -9,6 +9,7 @@ import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.repository.GitBranch;
 import dev.attune.cli.repository.GitBranch.Commit;
+import dev.attune.cli.repository.GitHistory;
 import dev.attune.cli.repository.GitRemote;
 import java.io.IOException;
 import java.util.Optional;
@@ -57,7 +58,8 @@ final class GitSource implements ApplySource {
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         Commit commit = fetch();
         String name = name(commit);
-        ApplyPlan plan = loop.plan(readFiles(commit), prune);
+        Optional<GitHistory> history = Optional.of(branch.history(commit, git.prefix()));
+        ApplyPlan plan = loop.plan(readFiles(commit), prune, history);
         plan.requireValid(environment, name + " was not applied");
         if (commit.id().equals(appliedCommit) && !selfHeal) {
             plan.files()
@@ -66,8 +68,10 @@ final class GitSource implements ApplySource {
             return plan.hasDrift() ? ApplyCommand.DRIFT : 0;
         }
         if (plan.hasDrift()) loop.report(name + ": " + commit.subject());
-        PlanResult result = loop.execute(plan, commit.subject(), Optional.of(branch.history(commit, git.prefix())));
-        if (result.isComplete() && plan.releasing() == 0) appliedCommit = commit.id();
+        PlanResult result = loop.execute(plan, commit.subject(), history);
+        if (result.isComplete()
+                && plan.releasing() == 0
+                && plan.listContinuing().isEmpty()) appliedCommit = commit.id();
         return result.hasFailed() ? ApplyCommand.DRIFT : 0;
     }
 

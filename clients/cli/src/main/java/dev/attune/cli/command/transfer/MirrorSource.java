@@ -76,7 +76,7 @@ final class MirrorSource implements ApplySource {
     @Override
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         ImportedEnvironment imported = readFiles();
-        ApplyPlan plan = loop.plan(imported, prune);
+        ApplyPlan plan = loop.plan(imported, prune, Optional.empty());
         imported.refused().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.reason()));
         plan.problems().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.problem()));
         PlanResult result = loop.execute(plan, describe(), Optional.empty());

@@ -3,6 +3,7 @@ package dev.attune.cli.command.transfer;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
+import dev.attune.cli.apply.CommitOrder;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
@@ -96,9 +97,11 @@ final class SyncLoop implements AutoCloseable {
         if (current.add(line) && !previous.contains(line)) context.terminal().say(line);
     }
 
-    ApplyPlan plan(ImportedEnvironment imported, ApplyPlanner.PruneRule prune)
+    ApplyPlan plan(ImportedEnvironment imported, ApplyPlanner.PruneRule prune, Optional<GitHistory> history)
             throws IOException, InterruptedException {
-        ApplyPlan plan = new ApplyPlanner(source, imported, context.terminal()).plan(prune, true);
+        ApplyPlanner planner = new ApplyPlanner(source, imported, context.terminal())
+                .commit(new CommitOrder(source, history, context.environment(), false));
+        ApplyPlan plan = rollouts.planInTurn(context, source, () -> planner.plan(prune, true));
         imported.skipped().forEach(each -> report("left out " + each.path() + ": " + each.reason()));
         plan.notes().forEach(this::report);
         return plan;

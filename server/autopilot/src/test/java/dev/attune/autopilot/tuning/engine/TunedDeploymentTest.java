@@ -3,9 +3,11 @@ package dev.attune.autopilot.tuning.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftState;
+import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.transfer.ImportCheckRequest;
@@ -94,7 +96,8 @@ class TunedDeploymentTest {
                 Secrets.none(),
                 new SettingsService(fixture.reads, audit),
                 changes,
-                audit);
+                audit,
+                fixture.services.rollouts());
     }
 
     private static List<DesiredFile> desire(String text) {
@@ -104,6 +107,22 @@ class TunedDeploymentTest {
                 Base64.getEncoder().encodeToString(text.getBytes(UTF_8)),
                 null,
                 null));
+    }
+
+    @Test
+    void dryRun_warnsOnlyIfItReplacesTheTunedValue() {
+        assertThat(listWarnings(REPOSITORY + "log: debug\n")).isEmpty();
+        assertThat(listWarnings(REPOSITORY.replaceAll("\\d{3,}", "777")))
+                .singleElement()
+                .asString()
+                .contains("has tuned", "to 150");
+    }
+
+    private List<String> listWarnings(String text) {
+        DryRunRequest request = new DryRunRequest(null, false, List.of(desire(text)));
+        return ApiValues.orEmpty(createApplyService()
+                .vote(TuningFixture.ANA, new SourceRef("prod", "git"), request)
+                .gaps());
     }
 
     private void tuneTo(String value) {

@@ -13,8 +13,10 @@ permissions:
   id-token: write
   pull-requests: write
 
-# Merges are applied one at a time.
-concurrency: attune-${{ github.ref }}
+# Merges are applied one at a time. A new one takes over from a job that is waiting for its rollout, so that a revert stops the rollout at once.
+concurrency:
+  group: attune-${{ github.ref }}
+  cancel-in-progress: true
 
 env:
   ATTUNE_ENDPOINTS: ${{ vars.ATTUNE_ENDPOINTS }}

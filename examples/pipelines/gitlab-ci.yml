@@ -43,8 +43,10 @@ apply:
   # One merge at a time. By default, GitLab does not deploy an older commit to an environment after a newer one.
   resource_group: attune-prod
   environment: attune-prod
+  # A new merge takes over from a job that is waiting for its rollout, so that a revert stops the rollout at once.
+  # Every pipeline of the branch cancels this job, so every one must run it too.
+  interruptible: true
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
-      changes: [config/**/*]
   script:
     - attune apply prod config --prune --wait

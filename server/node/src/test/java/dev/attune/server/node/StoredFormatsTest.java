@@ -9,6 +9,7 @@ import dev.attune.api.cluster.LevelPreview;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.consensus.MemberId;
+import dev.attune.harness.process.FileTrees;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
@@ -30,16 +31,12 @@ import dev.attune.services.level.LevelService;
 import dev.attune.services.publish.FileServices;
 import dev.attune.storage.revisions.MvRevisionStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,14 +140,14 @@ final class StoredFormatsTest {
                         .filteredOn(each -> each.name().equals("yaml-tags-refused"))
                         .flatExtracting(LevelPreview.Behavior::affected)
                         .containsExactly("prod/orders/default/application.yaml");
-                if (start == 1) levels.set(ada, 4);
+                if (start == 1) levels.set(ada, 5);
                 levels.set(ada, 2);
             }
             assertThat(Files.readString(identity).equals(unmarked)).isEqualTo(start == 0);
         }
 
-        Files.writeString(identity, Files.readString(identity).replace("format 4", "format 5"));
-        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 4");
+        Files.writeString(identity, Files.readString(identity).replace("format 5", "format 6"));
+        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 5");
     }
 
     @ParameterizedTest
@@ -197,13 +194,6 @@ final class StoredFormatsTest {
     }
 
     private void unpack(String name) throws IOException {
-        InputStream resource = Objects.requireNonNull(StoredFormatsTest.class.getResourceAsStream(name));
-        try (ZipInputStream zip = new ZipInputStream(resource)) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path file = directory.resolve(entry.getName());
-                Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                Files.copy(zip, file);
-            }
-        }
+        FileTrees.unzip(StoredFormatsTest.class, name, directory);
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReleasedRoutesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"routes-0c429f6.txt", "routes-0b4cc7c4.txt"})
+    @ValueSource(strings = {"routes-0c429f6.txt", "routes-0b4cc7c4.txt", "routes-ecddaee0.txt"})
     void everyReleasedRoute_isStillAnswered(String file, TestServer server) throws Exception {
         List<String> missing = new ArrayList<>();
         for (String line : Recorded.lines(file)) {

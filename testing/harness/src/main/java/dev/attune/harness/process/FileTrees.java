@@ -6,11 +6,26 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
-/** Measures and removes the directories that processes write. */
+/** Unpacks, measures and removes the directories that processes write. */
 public final class FileTrees {
     private FileTrees() {}
+
+    /** Unpacks a zip file from the resources of a class. */
+    public static void unzip(Class<?> owner, String resource, Path directory) throws IOException {
+        try (ZipInputStream zip =
+                new ZipInputStream(Objects.requireNonNull(owner.getResourceAsStream(resource), resource))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = directory.resolve(entry.getName());
+                Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                Files.copy(zip, file);
+            }
+        }
+    }
 
     /** Deletes a directory with its content, if it exists. Does not follow symbolic links. */
     public static void delete(Path root) throws IOException {

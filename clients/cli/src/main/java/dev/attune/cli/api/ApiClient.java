@@ -44,7 +44,7 @@ public final class ApiClient {
 
     private final Connection connection;
     private final Consumer<String> messages;
-    private final HttpClient http;
+    private final Transport http;
     /** Zero until the first change: a command that only reads does not load the security providers. */
     private long clientId;
 
@@ -54,6 +54,13 @@ public final class ApiClient {
     private OptionalLong votes = OptionalLong.empty();
     private boolean retries = true;
 
+    /** Sends one request and blocks, as {@link HttpClient#send} does. */
+    @FunctionalInterface
+    public interface Transport {
+        HttpResponse<InputStream> send(HttpRequest request, HttpResponse.BodyHandler<InputStream> body)
+                throws IOException, InterruptedException;
+    }
+
     /** Creates a client for this connection. */
     public ApiClient(Connection connection) {
         this(connection, message -> {});
@@ -61,15 +68,24 @@ public final class ApiClient {
 
     /** Creates a client that reports the warnings in response headers, and the progress of a long write. */
     public ApiClient(Connection connection, Consumer<String> messages) {
+        this(connection, messages, createHttpClient(connection)::send);
+    }
+
+    /** Creates a client with another transport, such as one to a node in the same process. */
+    public ApiClient(Connection connection, Consumer<String> messages, Transport http) {
         this.messages = messages;
         this.connection = connection;
+        this.http = http;
+    }
+
+    private static HttpClient createHttpClient(Connection connection) {
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         Path authority = connection.authority();
         if (authority != null) client.sslContext(trust(authority));
         else if (connection.endpoints().stream().allMatch(each -> "http".equals(each.getScheme())))
             NoTls.configure(client);
-        this.http = client.build();
+        return client.build();
     }
 
     /** Makes this client try each endpoint only once, for requests that a command can do without. */

@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +29,23 @@ public final class CommandContext {
     private final Map<String, String> environment;
     private final Path workingDirectory;
     private final LevelLookup level;
+    private final BiFunction<Connection, Consumer<String>, ApiClient> clients;
     private volatile @Nullable Connection cachedConnection;
     private volatile boolean foundNothing;
 
     public CommandContext(
             GlobalOptions options, Terminal terminal, Map<String, String> environment, Path workingDirectory) {
+        this(options, terminal, environment, workingDirectory, ApiClient::new);
+    }
+
+    /** @param clients creates a client from the connection and the receiver of its messages */
+    public CommandContext(
+            GlobalOptions options,
+            Terminal terminal,
+            Map<String, String> environment,
+            Path workingDirectory,
+            BiFunction<Connection, Consumer<String>, ApiClient> clients) {
+        this.clients = clients;
         this.options = options;
         this.terminal = terminal;
         this.environment = environment;
@@ -41,7 +55,7 @@ public final class CommandContext {
 
     /** Returns a context that prints to another terminal. */
     public CommandContext withTerminal(Terminal other) {
-        var copy = new CommandContext(options, other, environment, workingDirectory);
+        var copy = new CommandContext(options, other, environment, workingDirectory, clients);
         copy.cachedConnection = cachedConnection;
         return copy;
     }
@@ -108,7 +122,7 @@ public final class CommandContext {
 
     /** Creates a client for {@link #connection()}. */
     public ApiClient client() {
-        return new ApiClient(connection(), message -> terminal().say(message));
+        return clients.apply(connection(), message -> terminal().say(message));
     }
 
     public boolean json() {

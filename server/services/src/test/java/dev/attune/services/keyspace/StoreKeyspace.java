@@ -15,6 +15,7 @@ import dev.attune.store.WatchSink;
 import dev.attune.store.WatchSpec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,6 +35,18 @@ public final class StoreKeyspace implements Keyspace, AutoCloseable {
     private volatile boolean majorityLost;
     private volatile boolean full;
     private long index;
+    private Executor executor = owner;
+
+    /** Returns a keyspace that works on its callers' threads, one at a time. It is faster, but does not suit watches. */
+    public static StoreKeyspace onCallingThreads() {
+        StoreKeyspace keyspace = new StoreKeyspace();
+        keyspace.executor = task -> {
+            synchronized (keyspace.store) {
+                task.run();
+            }
+        };
+        return keyspace;
+    }
 
     /** Whether linearizable reads and writes fail from now on. */
     public void majorityLost(boolean lost) {
@@ -135,7 +148,7 @@ public final class StoreKeyspace implements Keyspace, AutoCloseable {
     }
 
     private <T> CompletableFuture<T> own(Supplier<T> task) {
-        return CompletableFuture.supplyAsync(task, owner);
+        return CompletableFuture.supplyAsync(task, executor);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.attune.services.rollouts;
 
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.http.RouteTable;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.Directive;
@@ -99,6 +100,11 @@ public final class SteppedRollouts {
         };
     }
 
+    /** Mounts the routes of rollouts, without the controller that would move them on. */
+    public static void mountRoutes(RolloutParts parts, RouteTable table) {
+        new RolloutRoutes(parts.rollouts()).mount(table);
+    }
+
     /** What a judge says of the present step. */
     public void judge(String environment, long number, VerdictRecord.Judgement judgement, String reason) {
         RolloutRecord record = record(environment, number);
@@ -145,11 +151,13 @@ public final class SteppedRollouts {
 
     private CoordinatorInput around(RolloutRecord record) {
         SortedSet<InstanceRef> concerned = new TreeSet<>();
-        String application = record.plan().files().get(0).file().application();
-        for (KeyValue each :
-                range(Operation.Range.of(InstanceRecord.range(new InstanceScope(record.environment(), application)))))
-            concerned.add(new InstanceRef(
-                    application, InstanceRecord.decode(each.value()).spec().id()));
+        for (var move : record.plan().files()) {
+            String application = move.file().application();
+            for (KeyValue each : range(
+                    Operation.Range.of(InstanceRecord.range(new InstanceScope(record.environment(), application)))))
+                concerned.add(new InstanceRef(
+                        application, InstanceRecord.decode(each.value()).spec().id()));
+        }
         VerdictRecord verdict = reads.one(
                         RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.LINEARIZABLE)
                 .map(each -> RolloutRecordCodec.decodeVerdict(each.value()))

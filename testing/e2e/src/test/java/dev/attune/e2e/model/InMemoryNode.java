@@ -1,0 +1,226 @@
+package dev.attune.e2e.model;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Principal;
+import dev.attune.access.Role;
+import dev.attune.api.cluster.LevelInfo;
+import dev.attune.autopilot.tuning.engine.TuningMetrics;
+import dev.attune.autopilot.tuning.engine.TuningServices;
+import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.http.DirectCaller;
+import dev.attune.http.Json;
+import dev.attune.http.Reply;
+import dev.attune.http.Route;
+import dev.attune.http.RouteTable;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.changes.ChangeRoutes;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.changes.TimeRollbackRoutes;
+import dev.attune.services.changes.TimeRollbackService;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.policies.PolicyTexts;
+import dev.attune.services.publish.CanaryRoutes;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.publish.PublishRoutes;
+import dev.attune.services.rollouts.RolloutNode;
+import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.rollouts.RolloutService;
+import dev.attune.services.rollouts.SteppedRollouts;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsRoutes;
+import dev.attune.services.settings.SettingsService;
+import dev.attune.workflows.apply.ApplyRoutes;
+import dev.attune.workflows.apply.ApplyService;
+import dev.attune.workflows.history.HistoryService;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The real services and their routes on an in-memory store. Time, rollouts and the policy move only when they are told to. */
+final class InMemoryNode {
+    static final String ENVIRONMENT = "prod";
+    static final Principal OPERATOR = new Principal("operator", Optional.of(Role.ADMIN), "operator");
+
+    private static final PolicyTexts POLICY_TEXTS = new PolicyTexts();
+
+    private final RouteTable routes = new RouteTable();
+    final AtomicLong millis = new AtomicLong(1_800_000_000_000L);
+    final Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(millis.get())).withZone(ZoneOffset.UTC);
+    private final StoreKeyspace keyspace = StoreKeyspace.onCallingThreads();
+    private final KeyspaceClient store = new KeyspaceClient(keyspace);
+    private final Audit audit = new Audit(clock);
+    private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
+    final SteppedRollouts rollouts = new SteppedRollouts(store, audit, clock);
+    final SteppedPolicy policy;
+
+    final HistoryService history;
+    final RolloutService rolloutService;
+    private final Secrets secrets;
+    private final Map<Instance, Long> reported = new EnumMap<>(Instance.class);
+    private final DirectCaller requests;
+
+    InMemoryNode(DirectCaller requests, Secrets secrets, ScheduledExecutorService timer) {
+        this.requests = requests;
+        this.secrets = secrets;
+        FileServices files = createFileServices(keyspace);
+        RolloutParts parts = new RolloutParts(
+                new RolloutNode.Dependencies(keyspace, Runnable::run, timer, () -> true, clock, MemoryBudget.ofHeap()),
+                files.pipeline(),
+                files.reader(),
+                directory,
+                audit,
+                (environment, applications, guards) -> {});
+
+        history = new HistoryService(store, files.pipeline().rolloutIndex());
+        policy = new SteppedPolicy(
+                millis,
+                signals -> new TuningServices(
+                        store,
+                        this::listInstances,
+                        files.pipeline(),
+                        parts.service(),
+                        audit,
+                        signals,
+                        files.policyCache(),
+                        new TuningMetrics(),
+                        clock));
+        rolloutService = parts.rollouts();
+        mount(files, parts);
+    }
+
+    private void mount(FileServices files, RolloutParts parts) {
+        SettingsService settings = new SettingsService(store, audit);
+        ChangeService changes = new ChangeService(store, files.pipeline(), parts.service(), audit, clock);
+        new PublishRoutes(files.publisher(), files.reader()).mount(routes);
+        new CanaryRoutes(files.canaries(), files.reader()).mount(routes);
+        new SettingsRoutes(settings).mount(routes);
+        SteppedRollouts.mountRoutes(parts, routes);
+        new ChangeRoutes(changes).mount(routes);
+        new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);
+        new ApplyRoutes(new ApplyService(
+                        keyspace,
+                        other -> createFileServices(other).pipeline(),
+                        files.declared(),
+                        secrets,
+                        settings,
+                        changes,
+                        audit,
+                        parts.service()))
+                .mount(routes);
+        int level = CompatibilityLevel.NEWEST.number();
+        routes.add(Route.get(
+                "/api/v1/cluster/level",
+                Permission.READ,
+                "getLevel",
+                request -> Reply.json(200, new LevelInfo(level, level))));
+    }
+
+    private FileServices createFileServices(Keyspace on) {
+        return FileServices.create(
+                on, clock, secrets, POLICY_TEXTS, this::listInstances, SteppedRollouts.createDelivery(keyspace, clock));
+    }
+
+    private FleetView<List<InstanceRecord>> listInstances(String environment, String application, ReadLevel level) {
+        return directory.list(environment, application, level).join();
+    }
+
+    /** Serves an administrator's request. The rollouts move on before the response, so no client has to wait for them. */
+    DirectCaller.Result call(String caller, String method, URI uri, byte[] body) {
+        long before = keyspace.revision();
+        DirectCaller.Result result =
+                requests.call(routes, new Principal(caller, Optional.of(Role.ADMIN), caller), method, uri, body);
+        if (keyspace.revision() != before) settle();
+        return result;
+    }
+
+    /** Sends a request to a path below the environment. */
+    Response send(String caller, String method, String path, String body) {
+        DirectCaller.Result result = call(
+                caller,
+                method,
+                URI.create("/api/v1/envs/" + ENVIRONMENT + path),
+                body.getBytes(StandardCharsets.UTF_8));
+        return result.status() < 300
+                ? new Response(true, result.body().toUtf8())
+                : new Response(false, Json.tree(result.body()).path("detail").asText());
+    }
+
+    static InstanceSpec describe(Instance instance) {
+        String id = instance.toString();
+        return new InstanceSpec(id, ENVIRONMENT, instance.app.toString(), "default", "", "", Map.of("name", id));
+    }
+
+    /** Records that all instances are connected, and have applied their releases. */
+    void reportInstances() {
+        for (Instance instance : Instance.values()) report(instance);
+    }
+
+    private void report(Instance instance) {
+        InstanceSpec spec = describe(instance);
+        long release = readPointer(instance.app).releaseFor(spec);
+        if (Objects.equals(reported.put(instance, release), release)) return;
+        InstanceRecord status = new InstanceRecord(
+                InstanceRecord.Spec.of(spec),
+                "n1",
+                millis.get(),
+                List.of(),
+                Map.of(instance.app.file, new InstanceRecord.State(release, true, "")),
+                List.of(),
+                true,
+                Map.of(instance.app.file, release),
+                false);
+        store.run(new Operation.Txn(
+                List.of(), List.of(Operation.Put.of(InstanceRecord.key(spec, "c"), status.encode())), List.of()));
+    }
+
+    /** Returns the record by which subscriptions choose the release of an instance. */
+    Pointer readPointer(App app) {
+        return Pointer.decode(
+                store.one(FileKeys.pointer(locate(app)), ReadLevel.LINEARIZABLE).orElseThrow());
+    }
+
+    String readText(App app, long release) {
+        return StoredRelease.decode(store.one(FileKeys.release(locate(app), release), ReadLevel.LINEARIZABLE)
+                        .orElseThrow())
+                .release()
+                .text()
+                .toUtf8();
+    }
+
+    String decrypt(String password) {
+        return secrets.reveal(locate(App.SHOP), password, OPERATOR.rights());
+    }
+
+    private static Coordinate locate(App app) {
+        return new Coordinate(ENVIRONMENT, app.toString(), "default", app.file);
+    }
+
+    /** Moves the rollouts on as far as they go, with instances that apply everything. */
+    void settle() {
+        rollouts.settle(ENVIRONMENT, Set.of());
+    }
+}

@@ -1,0 +1,83 @@
+package dev.attune.e2e.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs sequences of commands on the product and on the {@link ReferenceModel}. docs/internals/reliability.md lists the options. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class KeyModelTest {
+    private final SequenceRunner runner;
+
+    KeyModelTest(@TempDir Path directory) throws IOException {
+        runner = new SequenceRunner(directory);
+    }
+
+    @AfterAll
+    void stop() {
+        runner.close();
+    }
+
+    @Test
+    void randomSequences_matchTheModel() {
+        long steps = Long.getLong("attune.model.steps", 3_000);
+        int differencesMax = Integer.getInteger("attune.model.differences", 1);
+        long first = Long.getLong("attune.seed", 1);
+        Set<StepKind> kinds = EnumSet.allOf(StepKind.class);
+        kinds.removeIf(kind -> !kind.toString().matches(System.getProperty("attune.model.kinds", ".*")));
+        assertThat(kinds).as("attune.model.kinds").isNotEmpty();
+
+        RunStatistics statistics = new RunStatistics();
+        List<String> differences = new ArrayList<>();
+        long seed = first;
+        for (; statistics.steps() < steps && seed - first < steps && differences.size() < differencesMax; seed++) {
+            Optional<Difference> found = runner.run(StepGenerator.generate(seed, kinds), statistics);
+            if (found.isPresent())
+                differences.add("\nseed " + seed + ": "
+                        + Shrinker.shrink(found.get(), fewer -> runner.run(fewer, new RunStatistics())));
+        }
+
+        System.out.println("Seeds " + first + " to " + (seed - 1) + ": " + differences.size() + " differences in "
+                + statistics + String.join("", differences));
+        assertThat(differences).isEmpty();
+        assertThat(statistics.steps()).isGreaterThanOrEqualTo(steps);
+    }
+
+    static Stream<Arguments> namedSequences() throws IOException {
+        String given = System.getProperty("attune.model.script");
+        if (given != null) return Stream.of(Arguments.of("attune.model.script", given));
+        try (InputStream file = Objects.requireNonNull(KeyModelTest.class.getResourceAsStream("sequences.txt"))) {
+            return Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                            .strip()
+                            .split("\n\n", -1))
+                    .map(block -> Arguments.of((Object[]) block.split("\n", 2)));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("namedSequences")
+    void namedSequence_matchesTheModel(String name, String script) {
+        List<Step> steps = Step.parseAll(script);
+        RunStatistics statistics = new RunStatistics();
+
+        assertThat(runner.run(steps, statistics)).as(name).isEmpty();
+        assertThat(statistics.steps()).as("steps that were not skipped").isEqualTo(steps.size());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.attune.e2e.model;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The model of the value of a key. An instance gets that of its rule, else of the rollout that has reached it, else the tuned, else the declared one. */
+final class Layers {
+    final Map<Instance, Write> rules = new EnumMap<>(Instance.class);
+    final List<Write> rollouts = new ArrayList<>();
+    Content declared = Content.FIRST;
+    private final Map<Key, Integer> tuned = new EnumMap<>(Key.class);
+    private int lastOfPolicy;
+
+    Content contentOf(Instance instance) {
+        Content content = stable();
+        for (Write layer : listAbove(instance)) content = content.with(layer.values);
+        return content;
+    }
+
+    /** Returns what an instance without a rule or a rollout gets. */
+    Content stable() {
+        return declared.with(tuned);
+    }
+
+    /** Returns the rollout and then the rule of an instance, if it has them. */
+    List<Write> listAbove(Instance instance) {
+        return Stream.concat(rollouts.stream(), rules.values().stream())
+                .filter(layer -> layer.audience.contains(instance))
+                .toList();
+    }
+
+    Optional<Write> findRollout(App app) {
+        return rollouts.stream().filter(rollout -> rollout.apps.contains(app)).findFirst();
+    }
+
+    List<Write> listRollouts(Predicate<Write> condition) {
+        return rollouts.stream().filter(condition).toList();
+    }
+
+    Snapshot snapshot() {
+        return new Snapshot(declared, stable());
+    }
+
+    /** Lets the policy set its key. It waits while a rollout holds that. */
+    Outcome tune(int value) {
+        if (rollouts.stream().anyMatch(rollout -> rollout.changes.containsKey(Key.POOL))
+                || stable().get(Key.POOL) == value) return Outcome.UNCHANGED;
+        lastOfPolicy = value;
+        tuned.put(Key.POOL, value);
+        return Outcome.DONE;
+    }
+
+    /** Makes a value that a rollback has restored a tuned one again, unless the policy has moved on. */
+    void restoreTuning(Snapshot then) {
+        if (!then.isTuned(Key.POOL) || then.stable().get(Key.POOL) != lastOfPolicy) return;
+        declare(Map.of(Key.POOL, then.declared().get(Key.POOL)));
+        tuned.put(Key.POOL, lastOfPolicy);
+    }
+
+    void declare(Map<Key, Integer> values) {
+        declared = declared.with(values);
+        tuned.keySet().removeAll(values.keySet());
+    }
+}

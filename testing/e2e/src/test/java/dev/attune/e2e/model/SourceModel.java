@@ -1,0 +1,87 @@
+package dev.attune.e2e.model;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The model of {@code apply}, which compares its source with the declared values and with its own running rollouts. */
+final class SourceModel {
+
+    private final WriteModel writes;
+    private final Layers layers;
+    private final Set<Write> own = new HashSet<>();
+    private Content previous = Content.FIRST;
+    private Content head = Content.FIRST;
+    private boolean headWasApplied;
+
+    SourceModel(WriteModel writes) {
+        this.writes = writes;
+        this.layers = writes.layers;
+    }
+
+    /** Returns the content of the commit that a step makes. */
+    Content draft(Step step) {
+        return step.kind() == StepKind.REVERT ? previous : step.applyTo(head);
+    }
+
+    /** Leaves out rollouts that would only move the keys of a file, because the model holds keys and no texts. */
+    boolean canRun(Step step) {
+        if (step.kind() == StepKind.RERUN_OLD) return headWasApplied;
+        Write write = writes.plan(step, App.ALL, withSecret(draft(step)));
+        return !step.has(Flag.STAGED)
+                || write.apps.stream()
+                        .noneMatch(app -> write.reverse(Set.of(app)).isEmpty());
+    }
+
+    Outcome commit(Step step) {
+        Content next = draft(step);
+        previous = head;
+        head = next;
+        Outcome outcome = apply(step);
+        headWasApplied = outcome == Outcome.DONE || outcome == Outcome.ROLLING_OUT;
+        return outcome;
+    }
+
+    Outcome apply(Step step) {
+        List<Write> obsolete = layers.listRollouts(
+                rollout -> own.contains(rollout) && !rollout.apps.stream().allMatch(app -> hasValuesOf(rollout, app)));
+        obsolete.forEach(writes::withdraw);
+        Content wanted = withoutRunningRollouts();
+        Write write = writes.plan(step, App.ALL, wanted);
+        if (writes.protection.refuses(write) && !step.has(Flag.OVERRULE)) return Outcome.STAYS_STOPPED;
+        Outcome outcome = release(write, wanted);
+        if (outcome.succeeds) for (App app : App.ALL) writes.protection.noteApplied(write, app);
+        return outcome == Outcome.UNCHANGED && !obsolete.isEmpty() ? Outcome.STOPS_ROLLOUT : outcome;
+    }
+
+    /** Returns the source without the values that are rolling out. */
+    private Content withoutRunningRollouts() {
+        Content wanted = withSecret(head);
+        for (Write rollout : layers.rollouts)
+            for (App app : rollout.apps)
+                if (hasValuesOf(rollout, app)) {
+                    for (Key key : rollout.reverse(Set.of(app)).keySet())
+                        wanted = wanted.with(Map.of(key, layers.declared.get(key)));
+                    wanted = wanted.startingWith(
+                            writes.observed.stableOrder(layers).orderOf(app));
+                }
+        return wanted;
+    }
+
+    /** The source only names the secret, and the server has its value. */
+    private Content withSecret(Content source) {
+        return source.with(Map.of(Key.PASSWORD, layers.declared.get(Key.PASSWORD)));
+    }
+
+    private boolean hasValuesOf(Write rollout, App app) {
+        return head.diff(head.with(rollout.changes), Set.of(app)).isEmpty();
+    }
+
+    private Outcome release(Write write, Content text) {
+        if (write.apps.isEmpty() || !writes.listHolding(write).isEmpty()) return writes.release(write, false);
+        if (writes.needsApprovals && !write.step.has(Flag.APPROVE)) return Outcome.AWAITS_APPROVAL;
+        own.add(write);
+        return write.step.has(Flag.STAGED) ? writes.startRollout(write, text) : writes.release(write, text, false);
+    }
+}

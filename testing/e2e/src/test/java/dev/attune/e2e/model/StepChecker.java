@@ -1,0 +1,57 @@
+package dev.attune.e2e.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Compares the product with the model after a step. */
+final class StepChecker {
+    private final WriteModel model;
+    private final Map<Integer, Observation.Row> rows = new TreeMap<>();
+
+    StepChecker(WriteModel model) {
+        this.model = model;
+    }
+
+    /** Returns the first difference. */
+    Optional<String> compare(Outcome expected, Observation actual) {
+        return compareResult(expected, actual.response())
+                .or(() -> compareValues(actual.served()))
+                .or(() -> model.order.compare(actual.served()))
+                .or(() -> compareHistory(actual.rows()));
+    }
+
+    private static Optional<String> compareResult(Outcome expected, Response actual) {
+        if (expected.succeeds == actual.succeeded()) return Optional.empty();
+        return Optional.of("result: " + (actual.succeeded() ? "success" : "refusal") + " (expected: " + expected + ")");
+    }
+
+    private Optional<String> compareValues(Map<Instance, Content> served) {
+        for (Map.Entry<Instance, Content> each : served.entrySet()) {
+            App app = each.getKey().app;
+            Content expected = model.layers.contentOf(each.getKey());
+            if (!expected.diff(each.getValue(), Set.of(app)).isEmpty())
+                return Optional.of("values: " + each.getKey() + " gets "
+                        + each.getValue().describe(app) + " (expected: " + expected.describe(app) + ")");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> compareHistory(List<Observation.Row> changed) {
+        changed.forEach(row -> rows.put(row.step(), row));
+        if (changed.stream().map(Observation.Row::step).distinct().count() < changed.size())
+            return Optional.of("history: " + changed + " (expected: one row for each write)");
+        for (Observation.Row row : changed)
+            if (row.state() != Write.State.ROLLED_BACK && model.find(row.step()).isEmpty())
+                return Optional.of("history: " + row + " (expected: no row)");
+        for (Write write : model.history) {
+            Observation.Row row = rows.get(write.step.number());
+            Observation.Row expected = new Observation.Row(write.step.number(), write.state, write.changes.keySet());
+            if (!write.changes.isEmpty() && write.step.kind() != StepKind.CANARY_SET && !expected.equals(row))
+                return Optional.of("history: " + row + " (expected: " + expected + ")");
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.attune.e2e.model;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** A write in the model. That of a canary rule or a running rollout is also a layer. */
+final class Write {
+    /** The outcomes in the history. */
+    enum State {
+        IN_PROGRESS,
+        RELEASED,
+        ROLLED_BACK
+    }
+
+    final Step step;
+    /** The files whose text it changes. */
+    final Set<App> apps;
+    /** The values that it declares, which can be current already. */
+    final Map<Key, Integer> values;
+    /** Those of the values that instances did not have before. */
+    final Map<Key, Integer> changes;
+    /** The state that it was based on. */
+    final Snapshot before;
+    /** The rollbacks that took it back, in one or all of its files. */
+    final Map<Write, Set<App>> undoneBy = new HashMap<>();
+
+    State state = State.RELEASED;
+    /** The number of the step in which it took effect. */
+    int time;
+    /** The instances that get it as a layer. */
+    Set<Instance> audience = Set.of();
+
+    Write(Step step, Set<App> apps, Map<Key, Integer> values, Snapshot before) {
+        this.step = step;
+        this.apps = apps;
+        this.values = values;
+        this.before = before;
+        this.changes = before.stable().diff(before.stable().with(values), App.ALL);
+        this.time = step.number();
+    }
+
+    /** Returns the earlier values of the keys that it changed in some files. */
+    Map<Key, Integer> reverse(Set<App> in) {
+        return before.stable().with(changes).diff(before.stable(), in);
+    }
+
+    /** Returns whether all instances got it. */
+    boolean isReleased() {
+        return state == State.RELEASED && step.kind() != StepKind.CANARY_SET && step.kind() != StepKind.CANARY_DROP;
+    }
+
+    boolean isUndoneIn(App app) {
+        return undoneBy.entrySet().stream()
+                .anyMatch(
+                        each -> each.getValue().contains(app) && !each.getKey().isUndoneIn(app));
+    }
+
+    boolean changesAnyOf(Set<Key> keys) {
+        return !Collections.disjoint(changes.keySet(), keys);
+    }
+
+    boolean writesAnyOf(Set<App> others) {
+        return !Collections.disjoint(apps, others);
+    }
+}

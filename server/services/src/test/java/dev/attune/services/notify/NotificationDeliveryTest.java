@@ -39,6 +39,9 @@ import dev.attune.services.notify.delivery.NotificationMetrics;
 import dev.attune.services.notify.delivery.NotificationSender;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.notify.event.TuningAlert;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.publish.PublishService;
+import dev.attune.services.publish.WriteOptions;
 import dev.attune.services.secrets.SecretKeys;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.store.Command;
@@ -149,6 +152,20 @@ final class NotificationDeliveryTest {
         return at.bodies().stream()
                 .map(body -> Json.tree(Bytes.utf8(body)).get("message").asText())
                 .toList();
+    }
+
+    @Test
+    void rollback_isAnnouncedAsOne() {
+        PublishService files = FileServices.create(store, clock).publisher();
+        Coordinate file = new Coordinate("prod", "orders", "default", "a.txt");
+        for (String text : List.of("one", "two"))
+            files.publish(ADMIN, file, Bytes.utf8(text), WriteOptions.because(text));
+        files.rollback(ADMIN, file, 1, WriteOptions.because("back"));
+
+        runUntil(100, () -> messages(receiver).contains("back"));
+
+        assertThat(String.join("", receiver.bodies()))
+                .contains("ada released " + file + " (release 2)", "ada rolled back " + file + " (release 3)");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.attune.services.notify.delivery;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -114,10 +115,11 @@ final class DeliveryPlanner {
     private Optional<Notification> complete(Occurrence occurrence) {
         Notification notification = occurrence.notification();
         if (occurrence instanceof Occurrence.Released released) {
-            Optional<KeyValue> stored = keys.one(released.releaseKey(), ReadLevel.STALE);
-            return Optional.of(notification.withMessage(
-                    stored.map(each -> StoredRelease.decode(each).release().message())
-                            .orElse("")));
+            return keys.one(released.releaseKey(), ReadLevel.STALE)
+                    .map(stored -> StoredRelease.decode(stored).release())
+                    .map(release -> (release.kind() == ReleaseKind.ROLLBACK ? released.asRollback() : notification)
+                            .withMessage(release.message()))
+                    .or(() -> Optional.of(notification));
         }
         if (!(occurrence instanceof Occurrence.Rejected rejected)) return Optional.of(notification);
         Bytes key = NotificationKeys.rejected(rejected.subject());

@@ -120,18 +120,20 @@ public final class EventExtractor {
                 .toList();
         Scope scope = new Scope(first.file.environment(), List.of(first.file.application()), files);
         boolean onlyDeletes = files.stream().allMatch(file -> file.after() == 0);
-        String summary = author
-                + (onlyDeletes ? " deleted " : " released ")
-                + join(files.stream()
-                        .map(file -> onlyDeletes ? file.file() : describe(file))
-                        .toList());
-        Notification notification = create(EventType.RELEASE, scope, summary, Map.of("author", author));
+        String names = join(files.stream()
+                .map(file -> onlyDeletes ? file.file() : describe(file))
+                .toList());
+        Map<String, String> labels = Map.of("author", author);
+        Notification notification =
+                create(EventType.RELEASE, scope, author + (onlyDeletes ? " deleted " : " released ") + names, labels);
+        Notification asRollback = create(EventType.RELEASE, scope, author + " rolled back " + names, labels);
+
         // After a rollback to an older release, the message of that release does not explain the event.
         found.add(moves.stream()
                 .filter(move -> move.after.stable() > move.before)
                 .findFirst()
-                .<Occurrence>map(
-                        move -> new Occurrence.Released(notification, FileKeys.release(move.file, move.after.stable())))
+                .<Occurrence>map(move -> new Occurrence.Released(
+                        notification, asRollback, FileKeys.release(move.file, move.after.stable())))
                 .orElseGet(() -> new Occurrence.Plain(notification)));
     }
 

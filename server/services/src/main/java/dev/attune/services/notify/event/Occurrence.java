@@ -11,8 +11,12 @@ public sealed interface Occurrence {
     /** An event that needs nothing else. */
     record Plain(Notification notification) implements Occurrence {}
 
-    /** A new release, whose message is stored under another key. */
-    record Released(Notification notification, Bytes releaseKey) implements Occurrence {}
+    /**
+     * A new release, whose message and kind are stored under another key.
+     *
+     * @param asRollback the notification to send if it is a rollback
+     */
+    record Released(Notification notification, Notification asRollback, Bytes releaseKey) implements Occurrence {}
 
     /**
      * A rejection, which only the first instance announces.

@@ -18,9 +18,14 @@ public record ReleaseList(
             @JsonUnwrapped ReleaseInfo info,
             boolean gray,
             @JsonPropertyDescription("Whether the release ever became current.") @Nullable String outcome,
-            @JsonPropertyDescription("The canary rule that serves this release.") @Nullable String rule,
+            @JsonPropertyDescription("The canary rule that serves this release, or a merged copy of it.") @Nullable String rule,
             @JsonPropertyDescription("True for an emergency release; otherwise absent.") @Nullable Boolean emergency,
             @JsonPropertyDescription(
                             "For the outcome aborted: refused or rolled-back, as in the history. Absent if unknown.")
-                    @Nullable String result) {}
+                    @Nullable String result,
+            @JsonPropertyDescription(
+                            "For a copy of a canary rule's or a rollout's version: the release that was merged into it.")
+                    @Nullable Long mergedWith,
+            @JsonPropertyDescription("When such a copy became current.") @Nullable String activated,
+            @JsonPropertyDescription("True if another release stands for the same write; otherwise absent.") @Nullable Boolean hidden) {}
 }

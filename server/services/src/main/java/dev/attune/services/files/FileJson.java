@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 import static dev.attune.api.ApiValues.positiveOrNull;
 
 import dev.attune.access.FilePermissions;
+import dev.attune.api.ApiValues;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.files.FileList;
 import dev.attune.api.files.FileLocation;
@@ -29,6 +30,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -150,16 +152,20 @@ public final class FileJson {
     static ReleaseList history(ReleasePage<ReleaseInfo> history) {
         List<ReleaseList.Entry> releases = new ArrayList<>();
         for (ReleaseInfo each : history.releases()) {
-            ReleaseOutcome outcome = history.outcomes().get(each.release());
+            ReleaseOutcome outcome = Objects.requireNonNull(history.outcomes().get(each.release()));
+            ReleaseOutcome.Copy copy = outcome.copy();
             releases.add(new ReleaseList.Entry(
                     each,
                     history.gray().contains(each.release()),
-                    outcome == null ? null : outcome.state().word(),
+                    outcome.state().word(),
                     history.rules().get(each.release()),
                     history.emergencies().contains(each.release()) ? true : null,
-                    outcome == null || outcome.state() != ReleaseOutcome.State.ABORTED || outcome.result() == null
+                    outcome.state() != ReleaseOutcome.State.ABORTED || outcome.result() == null
                             ? null
-                            : outcome.result().word()));
+                            : outcome.result().word(),
+                    copy == null ? null : copy.mergedWith(),
+                    copy != null && outcome.wasCurrent() ? ApiValues.time(outcome.timeMillis()) : null,
+                    outcome.hidden() ? true : null));
         }
         return new ReleaseList(
                 history.revision(), positiveOrNull(history.current()), releases, positiveOrNull(history.before()));

@@ -10,7 +10,6 @@ import dev.attune.config.instance.StoredRejection;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayRule;
-import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.FileSettings;
@@ -113,15 +112,15 @@ public final class FileService {
         return new FileView(stored.release(), stored.formatOf(file.file()), pointer, found.revision);
     }
 
-    /** Returns the number of merged copies of a release. They have the release numbers that follow it. */
+    /** Returns the number of merged copies that follow a release, and were made by the same write. */
     public int countCopies(Principal caller, Coordinate file, long release) {
         caller.require(file, Verb.READ);
-        int copies = 0;
         Found found = pointer(file, ReadLevel.LINEARIZABLE);
         long later = found.pointer.map(Pointer::latest).orElse(0L) - release;
+        int copies = 0;
         while (copies < later
-                && reads.one(FileKeys.release(file, release + copies + 1), ReadLevel.atLeast(found.revision))
-                        .filter(each -> MergedCopy.findWrite(StoredRelease.decode(each)) == release)
+                && findStored(file, release + copies + 1, found.revision)
+                        .filter(each -> each.mergedWith() > 0)
                         .isPresent()) copies++;
         return copies;
     }
@@ -272,7 +271,11 @@ public final class FileService {
         Map<Long, Format> formats = new HashMap<>();
         ReleaseOutcomes outcomes = new ReleaseOutcomes(file, pointer);
         Map<Long, String> rules = new HashMap<>();
-        for (GrayRule rule : pointer.gray()) rules.putIfAbsent(rule.release(), rule.name());
+        for (GrayRule rule : pointer.gray()) {
+            rules.putIfAbsent(rule.release(), rule.name());
+            findStored(file, rule.release(), found.revision)
+                    .ifPresent(served -> rules.putIfAbsent(served.copyOf(), rule.name()));
+        }
         reads.each(FileKeys.releases(file, start, end), limit, ReadLevel.atLeast(found.revision), each -> {
             StoredRelease stored = StoredRelease.decode(each);
             outcomes.add(stored);
@@ -362,9 +365,12 @@ public final class FileService {
     // Releases never change, so any state at or after the pointer's will do.
     private StoredRelease stored(Coordinate file, long number, long minRevision) {
         if (number < 1) throw FileSnapshot.noRelease(file, number);
+        return findStored(file, number, minRevision).orElseThrow(() -> FileSnapshot.noRelease(file, number));
+    }
+
+    private Optional<StoredRelease> findStored(Coordinate file, long number, long minRevision) {
         return reads.one(FileKeys.release(file, number), ReadLevel.atLeast(minRevision))
-                .map(StoredRelease::decode)
-                .orElseThrow(() -> FileSnapshot.noRelease(file, number));
+                .map(StoredRelease::decode);
     }
 
     private KeyspaceClient.Found range(Operation.Range range, ReadLevel level) {

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param emergencies numbers of the emergency releases
  * @param outcomes whether each release was ever current, by its number
  * @param activations when promotions and rollouts made releases current, by release number; also for other pages
- * @param rules the canary rule that currently serves a release, by its number
+ * @param rules the canary rule that currently serves a release or its merged copy, by its number
  * @param formats the format of each release, by its number
  * @param current number of the current release, 0 when the file is deleted
  * @param before the cursor for the next page; 0 when this is the last page

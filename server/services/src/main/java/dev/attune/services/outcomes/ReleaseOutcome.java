@@ -11,13 +11,24 @@ import org.jspecify.annotations.Nullable;
  * @param replaced the release that was current just before that time; 0 for none
  * @param deletion the deletion of the file before the next release was written; null if there was none
  * @param result the outcome of its rollout; null if none is retained
+ * @param copy null unless it is a merged copy
+ * @param hidden whether another release stands for the same write. A copy stands for its original only if it became current instead
  */
 public record ReleaseOutcome(
         State state,
         long timeMillis,
         long replaced,
         @Nullable Deletion deletion,
-        WriteResult.@Nullable Outcome result) {
+        WriteResult.@Nullable Outcome result,
+        @Nullable Copy copy,
+        boolean hidden) {
+    /**
+     * The two releases that a merged copy was made from.
+     *
+     * @param original the first release of its canary rule or rollout; 0 if that is not known
+     */
+    public record Copy(long original, long mergedWith) {}
+
     /**
      * The deletion of a file. Creating the file again overwrites the time and the author of a direct deletion.
      *

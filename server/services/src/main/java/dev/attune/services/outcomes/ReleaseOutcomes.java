@@ -38,6 +38,8 @@ public final class ReleaseOutcomes {
     private final Map<Long, Delivery> rollouts = new HashMap<>();
     private final Map<Long, Long> activations = new HashMap<>();
 
+    private final Map<Long, ReleaseOutcome.Copy> copies = new HashMap<>();
+
     private record Entry(long number, long parent, boolean gray, long timeMillis) {}
 
     public ReleaseOutcomes(Coordinate file, Pointer pointer) {
@@ -50,6 +52,8 @@ public final class ReleaseOutcomes {
         var release = stored.release();
         releases.put(
                 release.number(), new Entry(release.number(), release.parent(), stored.gray(), release.timeMillis()));
+        if (stored.mergedWith() > 0)
+            copies.put(release.number(), new ReleaseOutcome.Copy(stored.copyOf(), stored.mergedWith()));
         // A merged copy names a parent that may never become current.
         if (!stored.gray()) replaced.add(release.parent());
         return this;
@@ -65,13 +69,24 @@ public final class ReleaseOutcomes {
                     LOOKAHEAD,
                     level,
                     each -> add(StoredRelease.decode(each)));
-        List<KeyValue> promotions = reads.range(Promotion.all(file), level);
-        promotions.forEach(this::addPromotion);
-        Map<Long, Delivery> found = index.find(file, level);
-        found.forEach(this::addRollout);
+        addActivations(reads, level, index);
+
         Map<Long, ReleaseOutcome> outcomes = new HashMap<>();
         for (Entry each : wanted) outcomes.put(each.number, decide(each));
         return outcomes;
+    }
+
+    /** Returns the {@link #activations} of a file, without reading a release. */
+    public static Map<Long, Long> readActivations(
+            KeyspaceClient reads, ReadLevel level, RolloutIndexCache index, Coordinate file, Pointer pointer) {
+        ReleaseOutcomes outcomes = new ReleaseOutcomes(file, pointer);
+        outcomes.addActivations(reads, level, index);
+        return outcomes.activations;
+    }
+
+    private void addActivations(KeyspaceClient reads, ReadLevel level, RolloutIndexCache index) {
+        reads.range(Promotion.all(file), level).forEach(this::addPromotion);
+        index.find(file, level).forEach(this::addRollout);
     }
 
     private void addPromotion(KeyValue stored) {
@@ -111,7 +126,18 @@ public final class ReleaseOutcomes {
                 findDeletion(release, state),
                 delivery == null
                         ? null
-                        : WriteResults.toOutcome(delivery.rollout().phase()));
+                        : WriteResults.toOutcome(delivery.rollout().phase()),
+                copies.get(release.number),
+                isHidden(release.number, state));
+    }
+
+    private boolean isHidden(long release, State state) {
+        if (copies.containsKey(release)) return state != State.RELEASED;
+        return release != pointer.stable()
+                && !replaced.contains(release)
+                && copies.entrySet().stream()
+                        .anyMatch(
+                                each -> each.getValue().original() == release && promotions.containsKey(each.getKey()));
     }
 
     private static State stateOf(RolloutRecord rollout) {

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Deletes the releases that exceed both the age and the count that an environment retains. A stable or canary release
@@ -98,9 +99,12 @@ public final class ReleaseRetention {
         Optional<KeyValue> found = reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE);
         if (found.isEmpty()) return 0;
         Pointer pointer = Pointer.decode(found.get());
-        long end = pointer.latest() - rules.keepReleases() + 1;
+
         // A rollout may have to roll back to a release that is not current any more.
-        if (end <= 1 || pointer.hold() != null) return 0;
+        if (pointer.hold() != null) return 0;
+        long end = findOldestKept(file, pointer, rules.keepReleases());
+        if (end <= 1) return 0;
+
         KeyRange old = FileKeys.releases(file, 1, end);
         long before = clock.millis() - Duration.ofDays(rules.keepDays()).toMillis();
         Set<Long> active = pointer.served();
@@ -111,6 +115,28 @@ public final class ReleaseRetention {
                 deletes.add(Operation.Delete.of(each.key()));
         });
         return remove(file, pointer, deletes);
+    }
+
+    /** Returns the release that is so many writes back, or 1 if none is older. Merged copies do not count. */
+    private long findOldestKept(Coordinate file, Pointer pointer, long writes) {
+        long end = pointer.latest() + 1;
+        AtomicLong wanted = new AtomicLong(writes);
+        while (wanted.get() > 0) {
+            long start = end - wanted.getAndSet(0);
+            if (start <= 1 || !hasReleaseBefore(file, start)) return 1;
+            reads.each(FileKeys.releases(file, start, end), Integer.MAX_VALUE, ReadLevel.STALE, each -> {
+                if (StoredRelease.decode(each).mergedWith() > 0) wanted.incrementAndGet();
+            });
+            end = start;
+        }
+        return end;
+    }
+
+    private boolean hasReleaseBefore(Coordinate file, long number) {
+        Operation.Range older = Operation.Range.of(FileKeys.releases(file, 1, number))
+                .withView(Operation.View.KEYS_ONLY)
+                .withLimit(1);
+        return !reads.found(older, ReadLevel.STALE).keyValues().isEmpty();
     }
 
     private int remove(Coordinate file, Pointer pointer, List<Operation> writes) {

@@ -96,18 +96,23 @@ public final class TimelineService {
         // One file at a time, so that the memory does not grow with the number of files.
         for (Coordinate file :
                 listing.files().stream().map(FileListing.Entry::file).distinct().toList()) reader.read(file, 0);
-        return completePage(caller, environment, application, page);
+        return completePage(caller, environment, application, page, reader.copies);
     }
 
     /** Adds the entries that are not releases, and the origins of the releases. */
-    private Page completePage(Principal caller, String environment, String application, TimelinePageBuilder builder) {
+    private Page completePage(
+            Principal caller,
+            String environment,
+            String application,
+            TimelinePageBuilder builder,
+            Map<String, Long> copies) {
         List<Decided> decided = decisions.newest(caller, environment, application);
         List<RolloutRecord> moved = rollouts.list(caller, environment).records();
 
         listDecisionsWithoutRelease(decided).forEach(builder::add);
         addUncommitted(moved, application, builder);
         Page page = builder.build();
-        Origins origins = new Origins(page.entries);
+        Origins origins = new Origins(page.entries, copies);
         moved.forEach(origins::rollout);
 
         decided.forEach(origins::decision);
@@ -124,6 +129,8 @@ public final class TimelineService {
         private final ReadLevel level;
         private final long beforeMillis;
         private final TimelinePageBuilder page;
+        // The merged copies that became current, by the keys of their originals.
+        private final Map<String, Long> copies = new HashMap<>();
 
         ReleaseReader(Principal caller, ReadLevel level, long beforeMillis, TimelinePageBuilder page) {
             this.caller = caller;
@@ -152,7 +159,7 @@ public final class TimelineService {
 
         private ReleasePage<ReleaseSummary> addReleases(Coordinate file, long before, int limit) {
             ReleasePage<ReleaseSummary> history = files.history(caller, file, before, limit, level, ReleaseSummary::of);
-            history.releases().forEach(each -> each.addTo(page, file, history));
+            history.releases().forEach(each -> each.addTo(page, file, history, copies));
             return history;
         }
     }
@@ -164,7 +171,7 @@ public final class TimelineService {
                     release.number(), release.timeMillis(), release.kind().name(), release.author(), release.message());
         }
 
-        void addTo(TimelinePageBuilder page, Coordinate file, ReleasePage<?> history) {
+        void addTo(TimelinePageBuilder page, Coordinate file, ReleasePage<?> history, Map<String, Long> copies) {
             ReleaseOutcome outcome = Objects.requireNonNull(history.outcomes().get(number));
             Deletion deletion = outcome.deletion();
             if (deletion != null)
@@ -179,6 +186,10 @@ public final class TimelineService {
                         List.of(),
                         TimelineEntry.Origin.NONE.ofRollout(deletion.rollout()),
                         ""));
+            if (outcome.hidden()) return;
+
+            if (outcome.copy() != null)
+                copies.put(Origins.key(file, outcome.copy().original()), number);
             boolean promoted = outcome.wasCurrent() && history.gray().contains(number);
             page.add(new TimelineEntry(
                     outcome.timeMillis(),
@@ -329,8 +340,10 @@ public final class TimelineService {
     /** Collects the origin of each release on a page. */
     private static final class Origins {
         private final Map<String, TimelineEntry.Origin> byRelease = new HashMap<>();
+        private final Map<String, Long> copies;
 
-        Origins(List<TimelineEntry> entries) {
+        Origins(List<TimelineEntry> entries, Map<String, Long> copies) {
+            this.copies = copies;
             for (TimelineEntry each : entries)
                 if (each.number() > 0) byRelease.put(key(each.file(), each.number()), each.by());
         }
@@ -357,7 +370,9 @@ public final class TimelineService {
         }
 
         private void put(Coordinate file, long release, UnaryOperator<TimelineEntry.Origin> more) {
-            byRelease.computeIfPresent(key(file, release), (same, known) -> more.apply(known));
+            String own = key(file, release);
+            String shown = byRelease.containsKey(own) ? own : key(file, copies.getOrDefault(own, release));
+            byRelease.computeIfPresent(shown, (same, known) -> more.apply(known));
         }
 
         TimelineEntry withOrigin(TimelineEntry each) {

@@ -12,6 +12,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceService;
@@ -33,6 +34,8 @@ import dev.attune.workflows.catalog.CatalogService;
 import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryQuery;
 import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteSelector;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewService;
 import dev.attune.workflows.overview.UnsetSecrets;
@@ -74,7 +77,8 @@ final class WorkflowPermissionsTest {
                 HistoryService.class,
                 OverviewService.class,
                 PromotionService.class,
-                TimelineService.class);
+                TimelineService.class,
+                UndoService.class);
     }
 
     private void describe() {
@@ -117,6 +121,7 @@ final class WorkflowPermissionsTest {
                 "HistoryService.list/2",
                 Set.of(Verb.READ),
                 by -> history.list(by, new HistoryQuery("prod", "orders", "", "", 0, Long.MAX_VALUE, 10)));
+        undo(new UndoService(reads, files.pipeline(), changes, rollouts.rollouts(), audit));
         matrix.row("OverviewService.of/1", Permission.KNOWN, overview::of);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());
@@ -158,5 +163,13 @@ final class WorkflowPermissionsTest {
         matrix.row("BulkFileService.purge/4", Set.of(Verb.ADMIN), by -> bulk.purge(by, FILE, 1, ""));
         matrix.row("BulkFileService.findExposed/2", Set.of(Verb.READ), by -> bulk.findExposed(by, FILE));
         matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> bulk.retain(by, "prod"));
+    }
+
+    private void undo(UndoService undo) {
+        WriteSelector write = new WriteSelector.AtRevision(1);
+        var options = new WriteUndoer.Options("", false, null);
+        matrix.row("UndoService.preview/3", Set.of(Verb.READ), by -> undo.preview(by, "prod", write));
+        matrix.row("UndoService.release/4", Set.of(Verb.ROLLBACK), by -> undo.release(by, "prod", write, options));
+        matrix.row("UndoService.submit/4", Set.of(Verb.EDIT), by -> undo.submit(by, "prod", write, ""));
     }
 }

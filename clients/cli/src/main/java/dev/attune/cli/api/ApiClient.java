@@ -204,7 +204,7 @@ public final class ApiClient {
     }
 
     /** Returns how many instances accepted the last write; 0 if its response does not say. */
-    long countVotes() {
+    public long countVotes() {
         return votes.orElse(0);
     }
 

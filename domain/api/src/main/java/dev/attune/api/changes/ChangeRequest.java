@@ -32,7 +32,10 @@ public record ChangeRequest(
             @JsonPropertyDescription("True to store an unmarked value in plaintext although it replaces a secret.")
                     @Nullable Boolean plaintext,
             @JsonPropertyDescription("Makes the content that of a canary rule.") @Nullable Canary canary,
-            @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.") @Nullable Boolean rollback) {
+            @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.") @Nullable Boolean rollback,
+            @JsonPropertyDescription(
+                            "The release that a rollback returns to. The history marks the later writes as undone.")
+                    @Nullable Long restores) {
         /** Creates an edit that keeps secrets secret. */
         public Edit(
                 @Nullable String application,
@@ -41,11 +44,12 @@ public record ChangeRequest(
                 @Nullable Long base,
                 @Nullable String text,
                 @Nullable String base64) {
-            this(application, cluster, file, base, text, base64, null, null, null);
+            this(application, cluster, file, base, text, base64, null, null, null, null);
         }
 
-        public Edit asRollback() {
-            return new Edit(application, cluster, file, base, text, base64, plaintext, canary, true);
+        /** @param release null for a server that may not know the field */
+        public Edit asRollback(@Nullable Long release) {
+            return new Edit(application, cluster, file, base, text, base64, plaintext, canary, true, release);
         }
     }
 

@@ -21,14 +21,18 @@ public record HistoryPage(
     /** A write, or a run of tuning steps in one file. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Write(
-            long revision,
+            @JsonPropertyDescription("Identifies the write, as for an undo.") long revision,
             String time,
             String author,
             String message,
             @JsonUnwrapped Origin origin,
             List<File> files,
             @JsonPropertyDescription("The number of further files.") @Nullable Integer moreFiles,
-            @JsonUnwrapped Result result) {}
+            @JsonUnwrapped Result result,
+            @JsonPropertyDescription("Present if the write was released, and a rollback has undone it since.") @Nullable Undo undone) {}
+
+    /** The rollback that has undone a write. */
+    public record Undo(String by, String time, long revision) {}
 
     /** The way in which a write was made. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,6 +1,7 @@
 package dev.attune.config.change;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.attune.config.release.Reversal;
 import dev.attune.model.config.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings null if the settings stay as they are
  * @param canary null if the content is for all instances
  * @param rollback whether the edit returns to an earlier state, which pipelines must then leave alone
+ * @param reversal the writes that a rollback takes back; null if that is not known
  */
 public record ChangeEdit(
         String application,
@@ -21,7 +23,8 @@ public record ChangeEdit(
         long base,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SettingsEdit settings,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CanaryEdit canary,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rollback) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rollback,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal) {
     public ChangeEdit(
             String application,
             String cluster,
@@ -29,7 +32,7 @@ public record ChangeEdit(
             boolean delete,
             long base,
             @Nullable SettingsEdit settings) {
-        this(application, cluster, file, delete, base, settings, null, false);
+        this(application, cluster, file, delete, base, settings, null, false, null);
     }
 
     public ChangeEdit(String application, String cluster, String file, boolean delete, long base) {
@@ -44,5 +47,10 @@ public record ChangeEdit(
             throw new IllegalArgumentException("text: missing (expected: the content of the canary rule)");
         if (base < 0) throw new IllegalArgumentException("base: " + base + " (expected: >= 0)");
         if (delete && base == 0) throw new IllegalArgumentException("base: 0 (expected: the release to delete)");
+    }
+
+    /** Returns whether only the instances of a canary rule get the content. */
+    public boolean setsCanary() {
+        return canary != null && canary.rule() != null;
     }
 }

@@ -131,7 +131,7 @@ public final class ChangeFlow {
     }
 
     /** Checks that the change may be rolled back. */
-    public void requireReleased(Change change) {
+    public static void requireReleased(Change change) {
         require(change, "rolled back", Set.of(ChangeState.RELEASED));
     }
 

@@ -58,6 +58,8 @@ import dev.attune.workflows.catalog.CatalogService;
 import dev.attune.workflows.drafts.DraftRoutes;
 import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.UndoRoutes;
+import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteHistoryRoutes;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewRoutes;
@@ -168,6 +170,8 @@ final class ServiceWiring {
                 core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);
         new WriteHistoryRoutes(new HistoryService(reads, fileServices.pipeline().rolloutIndex())).mount(table);
+        new UndoRoutes(new UndoService(reads, fileServices.pipeline(), changes, rollouts.rollouts(), audit))
+                .mount(table);
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
         new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
         AuditTrail trail = new AuditTrail(reads, audit);

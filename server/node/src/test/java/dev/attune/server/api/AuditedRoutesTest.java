@@ -74,6 +74,8 @@ final class AuditedRoutesTest {
             Map.entry("rollbackChange", "change.rollback"),
             Map.entry("rollbackToTime", "change.rollback"),
             Map.entry("submitRollbackToTime", "change.submit"),
+            Map.entry("undoWrite", "change.rollback"),
+            Map.entry("submitUndo", "change.submit"),
             Map.entry("allowNotificationDestinations", "notify.allow"),
             Map.entry("disallowNotificationDestination", "notify.disallow"),
             Map.entry("putNotificationChannel", "notify.set"),
@@ -272,7 +274,11 @@ final class AuditedRoutesTest {
         as.done("POST", CHANGES + "/" + one + "/schedule/rollout?at=2999-01-01T00:00:00Z", "{}");
         as.done("POST", CHANGES + "/" + one + "/schedule?at=2999-01-01T00:00:00Z", "");
         as.done("POST", CHANGES + "/" + one + "/release", "");
-        as.done("POST", CHANGES + "/" + one + "/rollback", "");
+        String undo = CHANGES.replace("changes", "undo");
+        as.done("POST", undo + "/submit?change=" + one, "");
+        String back =
+                as.json("POST", CHANGES + "/" + one + "/rollback", "").get("id").asText();
+        as.done("POST", undo + "?change=" + back, "");
         String two = change(as, "y.yaml");
         as.done("POST", CHANGES + "/" + two + "/submit", "");
         as.done("POST", CHANGES + "/" + two + "/reject", "");

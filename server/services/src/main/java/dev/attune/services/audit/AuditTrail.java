@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.config.audit.RollbackRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
@@ -141,6 +142,7 @@ public final class AuditTrail {
         List<Operation> writes = List.of(
                 new Operation.Delete(AuditLink.range(from, last + 1), false),
                 new Operation.Delete(WriteResult.before(link.revision()), false),
+                new Operation.Delete(RollbackRecord.between(0, link.record().timeMillis() + 1), false),
                 Operation.Put.of(AuditLink.Head.removedKey(), new AuditLink.Head(last, link.hash()).encode()));
         return reads.run(new Operation.Txn(List.of(same), writes, List.of())).succeeded();
     }

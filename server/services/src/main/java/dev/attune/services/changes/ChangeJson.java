@@ -13,6 +13,7 @@ import dev.attune.api.changes.ChangeRequest;
 import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.release.Reversal;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -42,18 +43,24 @@ public final class ChangeJson {
 
     /** @param outdated whether the change conflicts with a newer release */
     public static ChangeInfo of(Change change, boolean outdated) {
-        return toInfo(change, List.of(), null, outdated);
+        return of(change, outdated, null);
+    }
+
+    /** @param undoneBy null unless a rollback has undone the change */
+    static ChangeInfo of(Change change, boolean outdated, @Nullable String undoneBy) {
+        return toInfo(change, List.of(), null, outdated, undoneBy);
     }
 
     static ChangeDetails toDetails(
             StoredChanges.StoredChange held,
             List<Bytes> contents,
             List<ChangeComment> comments,
-            List<Coordinate> conflicts) {
+            List<Coordinate> conflicts,
+            @Nullable String undoneBy) {
         Change change = held.change();
         ReleasePlan plan = held.plan();
         return new ChangeDetails(
-                toInfo(change, contents, held.digest(contents), !conflicts.isEmpty()),
+                toInfo(change, contents, held.digest(contents), !conflicts.isEmpty(), undoneBy),
                 plan.rollout(),
                 timeOrNull(plan.atMillis()),
                 change.dueMillis() > 0 ? plan.findRollout(change) : null,
@@ -89,7 +96,8 @@ public final class ChangeJson {
         return emptyToNull(names.stream().map(String::strip).distinct().toList());
     }
 
-    private static ChangeInfo toInfo(Change change, List<Bytes> contents, @Nullable String digest, boolean outdated) {
+    private static ChangeInfo toInfo(
+            Change change, List<Bytes> contents, @Nullable String digest, boolean outdated, @Nullable String undoneBy) {
         List<ChangeInfo.Edit> edits = new ArrayList<>();
         for (int i = 0; i < change.edits().size(); i++) {
             ChangeEdit edit = change.edits().get(i);
@@ -112,10 +120,11 @@ public final class ChangeJson {
                 time(change.createdMillis()),
                 change.approvers(),
                 timeOrNull(change.dueMillis()),
-                emptyToNull(change.note()),
+                undoneBy == null ? emptyToNull(change.note()) : "undone by " + undoneBy,
                 edits,
                 digest,
-                outdated ? true : null);
+                outdated ? true : null,
+                undoneBy);
     }
 
     /** Returns the edits of a request. Fails with {@code INVALID_ARGUMENT}. */
@@ -134,7 +143,8 @@ public final class ChangeJson {
                 requireNonNullElse(body.base(), 0L),
                 null,
                 body.canary() == null ? null : readCanary(body.canary()),
-                Boolean.TRUE.equals(body.rollback()));
+                Boolean.TRUE.equals(body.rollback()),
+                body.restores() == null ? null : Reversal.backTo(body.restores()));
         return new ChangeService.Text(
                 edit, requireNonNullElse(content, Bytes.EMPTY), Set.of(), Boolean.TRUE.equals(body.plaintext()));
     }

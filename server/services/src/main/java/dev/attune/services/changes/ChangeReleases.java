@@ -41,6 +41,7 @@ import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.rollouts.RolloutRequest;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ final class ChangeReleases {
 
     private static final int ROLLOUT_BYTES_MAX = 64 << 10;
     private static final int EXAMINED_FILES_MAX = 40;
+    private static final int EXAMINED_CHANGES_MAX = 100;
 
     private final StoredChanges stored;
     private final KeyspaceClient reads;
@@ -111,6 +113,27 @@ final class ChangeReleases {
                         .isEmpty();
     }
 
+    /** See {@link ChangeService#findUndone}. */
+    Map<String, String> findUndone(String environment, List<Change> changes) {
+        List<Change> released = changes.stream()
+                .filter(each -> each.state() == ChangeState.RELEASED
+                        && each.edits().stream().noneMatch(ChangeEdit::setsCanary))
+                .limit(EXAMINED_CHANGES_MAX)
+                .toList();
+        if (released.isEmpty()) return Map.of();
+
+        long sinceMillis =
+                released.stream().mapToLong(Change::createdMillis).min().orElseThrow();
+        return transactions.read(ReadLevel.STALE, view -> {
+            UndoneWrites undone = new UndoneWrites(reads, pipeline.rolloutIndex(), view, environment, sinceMillis);
+            Map<String, String> authors = new HashMap<>();
+            for (Change each : released)
+                undone.find(UndoTarget.of(environment, each).moves())
+                        .ifPresent(undo -> authors.put(each.id(), undo.by()));
+            return authors;
+        });
+    }
+
     /** Returns the files whose edits overlap with a later release. */
     List<Coordinate> findConflicts(StoredChange held, List<Bytes> texts) {
         return held.change().state().isOpen()
@@ -136,7 +159,8 @@ final class ChangeReleases {
                     : new FileEdit.PutCanary(file, edit.base(), canary.rule(), text.text(), null);
         return edit.delete()
                 ? new FileEdit.Delete(file, edit.base(), false)
-                : new FileEdit.PutEncrypted(file, edit.base(), text.text(), edit.settings(), text.suppliedSecrets());
+                : new FileEdit.PutEncrypted(
+                        file, edit.base(), text.text(), edit.settings(), text.suppliedSecrets(), edit.reversal());
     }
 
     private ReleaseMetadata draft(Change change, String who) {

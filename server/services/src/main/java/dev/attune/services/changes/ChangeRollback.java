@@ -6,8 +6,6 @@ import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
@@ -51,10 +49,10 @@ public final class ChangeRollback {
     }
 
     private Result commit(StoreView view, StoredChange held, String undoId, String who, String message) {
-        held.flow().requireReleased(held.change());
+
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
-        List<FileEdit> items = reverse(environment, held.change());
+        List<FileEdit> items = UndoTarget.of(environment, held.change()).toEdits();
         Batch batch = new Batch(
                 items,
                 new ReleaseMetadata(who, why, audit.millis(), ReleaseMetadata.ANY_BASE).asRollback(),
@@ -104,11 +102,7 @@ public final class ChangeRollback {
                 "change.rollback",
                 environment + "/" + (undone == null ? undoId : undone.change().id()),
                 why));
-        if (!byRollout) {
-            if (undone != null)
-                writes.addAll(undone.next(undone.flow().missed(undone.change(), "rolled back by change " + undoId)));
-            writes.addAll(ChangeReleases.auditFiles(audit, who, environment, undo));
-        }
+        if (!byRollout) writes.addAll(ChangeReleases.auditFiles(audit, who, environment, undo));
         if (prepared.committer() != null || byRollout) writes.addAll(storeTexts(view, environment, undoId, batch));
         DeliveryStatus status = prepared.commit(view, undone == null ? List.of() : undone.unchanged(), writes);
         return new Result(ChangeReleases.toResult(undo, pipeline.effects().addTo(status, prepared)), warning);
@@ -124,22 +118,6 @@ public final class ChangeRollback {
         return writes;
     }
 
-    private static List<FileEdit> reverse(String environment, Change change) {
-        List<FileEdit> items = new ArrayList<>();
-        for (int i = 0; i < change.edits().size(); i++) {
-            ChangeEdit edit = change.edits().get(i);
-            Change.Result result = change.results().get(i);
-            Coordinate file = change.file(environment, edit);
-            if (edit.canary() != null && edit.canary().rule() != null)
-                throw new AttuneException(
-                        ErrorCode.FAILED_PRECONDITION,
-                        "This change has set a canary rule. To undo it, run: attune canary drop " + file + " "
-                                + edit.canary().name());
-            items.add(FileEdit.undo(file, result.before(), result.after()));
-        }
-        return items;
-    }
-
     static ChangeEdit toEdit(FileEdit item, long base) {
         Coordinate file = item.file();
         return new ChangeEdit(
@@ -150,6 +128,7 @@ public final class ChangeRollback {
                 base,
                 null,
                 null,
-                true);
+                true,
+                item.reversal());
     }
 }

@@ -31,6 +31,7 @@ import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.rollouts.RolloutJson;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -218,11 +219,12 @@ public final class ChangeRoutes implements Routes {
                 request.query("reviewer").orElse(""));
         ChangeService.Page page = changes.list(request.principal(), environment(request), criteria);
         List<String> outdated = changes.findOutdated(request.principal(), environment(request), page.changes());
+        Map<String, String> undone = changes.findUndone(environment(request), page.changes());
         return Reply.json(
                 200,
                 new ChangeList(
                         page.changes().stream()
-                                .map(each -> ChangeJson.of(each, outdated.contains(each.id())))
+                                .map(each -> ChangeJson.of(each, outdated.contains(each.id()), undone.get(each.id())))
                                 .toList(),
                         emptyToNull(page.before())));
     }

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -334,7 +335,17 @@ public final class ChangeService {
         StoredChange held = readAuthorized(caller, Verb.READ, environment, id);
         List<Bytes> texts = readForReview(caller, held);
         List<ChangeComment> all = comments.list(environment, id);
-        return ChangeJson.toDetails(held, texts, all, releases.findConflicts(held, texts));
+        return ChangeJson.toDetails(
+                held,
+                texts,
+                all,
+                releases.findConflicts(held, texts),
+                findUndone(environment, List.of(held.change())).get(id));
+    }
+
+    /** Returns who has undone each of the first released changes, by their IDs. */
+    Map<String, String> findUndone(String environment, List<Change> changes) {
+        return releases.findUndone(environment, changes);
     }
 
     /** Returns why the guards of the planned rollout cannot be evaluated yet, or an empty string. */

@@ -3,6 +3,7 @@ package dev.attune.services.outcomes;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.record.Excerpts;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
@@ -12,6 +13,7 @@ import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -58,6 +60,24 @@ public final class WriteResults {
                 return Optional.of(of(RolloutRecordCodec.decodeRecord(put.value()), NO_REPORTS)
                         .store(revision));
         return Optional.empty();
+    }
+
+    /**
+     * Returns the result of the write of a revision; empty if none is stored.
+     *
+     * @param rollout the rollout that the write started; 0 for none
+     */
+    public static Optional<WriteResult> read(StoreView view, String environment, long revision, long rollout) {
+        KeyValue stored = view.get(WriteResult.key(revision)).orElse(null);
+        if (stored == null)
+            return rollout == 0
+                    ? Optional.empty()
+                    : view.get(RolloutKeys.record(environment, rollout))
+                            .map(each -> of(RolloutRecordCodec.decodeRecord(each.value()), NO_REPORTS));
+        WriteResult result = WriteResult.decode(stored.value());
+        return result.outcome() == Outcome.IN_PROGRESS
+                ? read(view, environment, stored.modRevision(), result.rollout())
+                : Optional.of(result);
     }
 
     static Outcome toOutcome(Phase phase) {

@@ -27,7 +27,12 @@ final class EditRebaser {
                             Document.stored(name, format, put.content(), NodeLimits.parsing()),
                             snapshot.readRelease(snapshot.current()).parse(name, NodeLimits.parsing()))
                     .map(merged -> new FileEdit.PutEncrypted(
-                            put.file(), snapshot.current(), merged, put.settings(), put.suppliedSecrets()));
+                            put.file(),
+                            snapshot.current(),
+                            merged,
+                            put.settings(),
+                            put.suppliedSecrets(),
+                            put.reversal()));
         } catch (AttuneException e) {
             // The base was purged, or the settings have changed too.
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;

@@ -6,6 +6,7 @@ import dev.attune.config.format.Format;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.Reversal;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.undo.RollbackIntent;
@@ -26,6 +27,11 @@ public sealed interface FileEdit {
     /** Returns the keys that the author has named. They count as written even if they keep their values. */
     default KeySet namedKeys() {
         return this instanceof EditKeys edit ? KeySet.of(edit.keys()) : KeySet.NONE;
+    }
+
+    /** Returns the writes that the edit takes back; null if it is no rollback. */
+    default @Nullable Reversal reversal() {
+        return null;
     }
 
     default boolean isUndo() {
@@ -75,8 +81,22 @@ public sealed interface FileEdit {
      * @param suppliedSecrets the ciphertexts that a schema may check; see {@link Document#suppliedSecrets}
      */
     record PutEncrypted(
-            Coordinate file, long base, Bytes content, @Nullable SettingsEdit settings, Set<String> suppliedSecrets)
+            Coordinate file,
+            long base,
+            Bytes content,
+            @Nullable SettingsEdit settings,
+            Set<String> suppliedSecrets,
+            @Nullable Reversal reversal)
             implements FileEdit {
+        public PutEncrypted(
+                Coordinate file,
+                long base,
+                Bytes content,
+                @Nullable SettingsEdit settings,
+                Set<String> suppliedSecrets) {
+            this(file, base, content, settings, suppliedSecrets, null);
+        }
+
         public PutEncrypted(Coordinate file, long base, Bytes content) {
             this(file, base, content, null, Set.of());
         }
@@ -92,6 +112,11 @@ public sealed interface FileEdit {
     record RollBack(Coordinate file, long base, long release, RollbackIntent intent) implements FileEdit {
         public RollBack(Coordinate file, long base, long release) {
             this(file, base, release, new RollbackIntent.ToRelease());
+        }
+
+        @Override
+        public Reversal reversal() {
+            return new Reversal(release, intent instanceof RollbackIntent.Undo undo ? undo.release() : null);
         }
 
         @Override

@@ -143,7 +143,8 @@ public final class ReleaseGate {
                     "environment " + edit.file().environment() + " requires a change request that is approved by "
                             + approvals + (approvals == 1 ? " person" : " people")
                             + " other than its author. To request approval, run: "
-                            + (batch.metadata().kind() == ReleaseKind.ROLLBACK && batch.clearance() == Clearance.ROLLOUT
+                            + (batch.metadata().kind() == ReleaseKind.ROLLBACK
+                                            && batch.clearance().hasStrategy()
                                     ? "the same command with --submit"
                                     : suggestCommand(edit.edit())));
     }
@@ -161,6 +162,7 @@ public final class ReleaseGate {
             return "attune canary release " + address + " " + release.ruleName() + " --submit";
         if (edit instanceof FileEdit.OfCanary canary)
             return "attune canary set " + address + " " + canary.ruleName() + " SAME_OPTIONS --submit";
+        if (edit.isUndo()) return "attune rollback " + file.environment() + " --write N --submit";
         if (edit instanceof FileEdit.RollBack back)
             return "attune rollback " + address + " " + back.release() + " --submit";
         if (edit instanceof FileEdit.Delete)
@@ -336,6 +338,7 @@ public final class ReleaseGate {
                 plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())
                         .ifPresent(operations::add));
             }
+            RollbackRecords.plan(plan.batch(), moves, rollout != 0).ifPresent(operations::add);
             return new PlannedWrites(moves, List.copyOf(conditions), operations, failures, null);
         }
     }

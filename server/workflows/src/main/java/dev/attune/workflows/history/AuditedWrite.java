@@ -5,7 +5,9 @@ import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.change.Change;
+import dev.attune.config.release.FileKeys;
 import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.keyspace.StoreView;
 import java.util.LinkedHashMap;
@@ -127,6 +129,27 @@ record AuditedWrite(
         return id.isEmpty()
                 ? Optional.empty()
                 : view.get(Change.key(environment, id)).map(each -> Change.decode(each.value()));
+    }
+
+    /** Returns the steps that an undo would reverse; empty if a release is not known. */
+    Optional<List<FileMove>> findMoves(StoreView view) {
+        if (files.stream().anyMatch(each -> each.before() == AuditTargets.UNKNOWN)) return Optional.empty();
+        return Optional.of(files.stream()
+                .filter(each -> isReversible(view, each))
+                .map(each -> new FileMove(each.file(), each.before(), each.after()))
+                .toList());
+    }
+
+    private boolean isReversible(StoreView view, Edit edit) {
+        return switch (edit.action()) {
+            case RELEASE, DELETE, CANARY_RELEASE -> true;
+            // A write that only stops a rollout makes no release.
+            case ROLLBACK ->
+                edit.after() > edit.before()
+                        && view.get(FileKeys.release(edit.file(), edit.after())).stream()
+                                .allMatch(made -> made.createRevision() == revision);
+            case TUNING, RESTART, CANARY_SET, CANARY_CHANGE, CANARY_DROP -> false;
+        };
     }
 
     AuditedWrite withFiles(List<Edit> selected) {

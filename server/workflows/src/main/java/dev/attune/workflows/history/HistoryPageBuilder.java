@@ -10,6 +10,7 @@ import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.change.Change;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.imports.UnreadableImports;
 import dev.attune.services.keyspace.StoreView;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /** Selects the writes of one page for one caller, and folds tuning steps. Not thread-safe; blocks. */
@@ -149,8 +151,11 @@ final class HistoryPageBuilder {
     /**
      * @param continuation the start of the next page; 0 for none
      * @param retainedSinceMillis 0 if no write is missing
+     * @param rollbacks reads the rollbacks since a time
      */
-    HistoryPage build(long continuation, long retainedSinceMillis) {
+    HistoryPage build(long continuation, long retainedSinceMillis, LongFunction<UndoneWrites> rollbacks) {
+        UndoneWrites undone =
+                rollbacks.apply(rows.stream().mapToLong(Row::sinceMillis).min().orElse(Long.MAX_VALUE));
         EditComparison comparison = new EditComparison(view, query.key());
         List<HistoryPage.Write> writes = new ArrayList<>();
         long before = continuation;
@@ -162,7 +167,7 @@ final class HistoryPageBuilder {
             List<HistoryPage.File> files = row.write.files().stream()
                     .flatMap(each -> comparison.describe(each).stream())
                     .toList();
-            if (!files.isEmpty()) writes.add(toResponse(row, files));
+            if (!files.isEmpty()) writes.add(toResponse(row, files, undone));
         }
         List<String> unreadable = query.file().isEmpty()
                 ? UnreadableImports.list(
@@ -175,7 +180,7 @@ final class HistoryPageBuilder {
                 ApiValues.emptyToNull(unreadable));
     }
 
-    private HistoryPage.Write toResponse(Row row, List<HistoryPage.File> files) {
+    private HistoryPage.Write toResponse(Row row, List<HistoryPage.File> files, UndoneWrites undone) {
         AuditedWrite write = row.write;
         Optional<Change> change = AuditedWrite.readChange(view, query.environment(), write.change());
         var origin = new HistoryPage.Origin(
@@ -194,7 +199,10 @@ final class HistoryPageBuilder {
                 origin,
                 files,
                 ApiValues.positiveOrNull(row.moreFiles),
-                toResponse(row.result, write.files().get(0).action()));
+                toResponse(row.result, write.files().get(0).action()),
+                row.result.outcome() == Outcome.RELEASED
+                        ? write.findMoves(view).flatMap(undone::find).orElse(null)
+                        : null);
     }
 
     private static HistoryPage.Result toResponse(WriteResult result, Action action) {

@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.services.audit.AuditScanner;
+import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -46,6 +47,9 @@ public final class HistoryService {
             if (commit.isEmpty()) break;
             AuditedWrite.read(view, query.environment(), commit.get()).ifPresent(page::add);
         }
-        return page.build(log.findContinuation(), log.findRetentionLimit());
+        return page.build(
+                log.findContinuation(),
+                log.findRetentionLimit(),
+                sinceMillis -> new UndoneWrites(store, rollouts, view, query.environment(), sinceMillis));
     }
 }

@@ -7,9 +7,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.delivery.OpenWrites;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
@@ -53,29 +51,16 @@ final class WriteResultReader {
         if (write.refusal() != null) return WriteResult.of(Outcome.REFUSED, write.refusal());
         if (!write.mayBeOpen()) return RELEASED;
         if (openRevisions.contains(write.revision())) return WriteResult.of(Outcome.IN_PROGRESS, "");
-        return readStored(write.revision(), write.rollout()).orElseGet(() -> inferFromRelease(write));
+        return WriteResults.read(view, environment, write.revision(), write.rollout())
+                .orElseGet(() -> inferFromRelease(write));
     }
 
     /** Returns whether instances of an application are known to have got a write. */
     boolean hasReached(AuditedWrite write, String application) {
         return write.mayBeOpen()
-                && readStored(write.revision(), 0)
+                && WriteResults.read(view, environment, write.revision(), 0)
                         .filter(result -> result.applications().contains(application))
                         .isPresent();
-    }
-
-    private Optional<WriteResult> readStored(long revision, long rollout) {
-        KeyValue stored = view.get(WriteResult.key(revision)).orElse(null);
-        if (stored == null)
-            return rollout == 0
-                    ? Optional.empty()
-                    : view.get(RolloutKeys.record(environment, rollout))
-                            .map(each -> WriteResults.of(
-                                    RolloutRecordCodec.decodeRecord(each.value()), WriteResults.NO_REPORTS));
-        WriteResult result = WriteResult.decode(stored.value());
-        return result.outcome() == Outcome.IN_PROGRESS
-                ? readStored(stored.modRevision(), result.rollout())
-                : Optional.of(result);
     }
 
     /** No result is stored if no instance voted, or if an earlier version ended the write. */

@@ -77,9 +77,10 @@ final class MergedWritesTest extends VotingFixture {
                                 .get("applied")
                                 .asInt()
                         == 2);
-        assertThat(ok("history " + file).lines().filter(each -> each.contains("merged with release " + write)))
-                .map(each -> each.split(" {2,}", -1)[1])
-                .containsExactlyInAnyOrder("pending", "pending", "canary trial");
+        assertThat(ok("history " + file))
+                .containsOnlyOnce("pending")
+                .containsOnlyOnce("canary trial")
+                .doesNotContain("merged with");
 
         end("advance");
         ok("set " + file + " size 3");

@@ -12,6 +12,7 @@ import dev.attune.cli.command.support.PastTime;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -86,6 +87,8 @@ public final class HistoryCommand extends BaseCommand {
         String period = start == null ? " (times in " + ZoneId.systemDefault() + ")" : " since " + start.describe();
         context.answer(CliJson.tree(history), () -> HistoryText.format(address + period, history));
         HistoryText.listGaps(history).forEach(context.terminal()::say);
+        if (!context.json() && !history.writes().isEmpty())
+            context.terminal().say("To undo one write, run: attune rollback " + names[0] + " --write N");
         return 0;
     }
 
@@ -105,31 +108,46 @@ public final class HistoryCommand extends BaseCommand {
     }
 
     private int listReleases() {
-        context.answer(
-                new FileApi(context.client())
-                        .history(FileAddress.parse(address, cluster), Objects.requireNonNullElse(limit, LIMIT)),
-                history -> {
-                    var table =
-                            Table.of("RELEASE", "STATE", "KIND", "REVISION", "AUTHOR", "TIME", "SHA-256", "MESSAGE");
-                    for (ReleaseList.Entry entry : history.releases()) {
-                        ReleaseInfo release = entry.info();
-                        table.row(
-                                release.release(),
-                                state(entry, history.current()),
-                                Boolean.TRUE.equals(entry.emergency())
-                                        ? "emergency"
-                                        : release.kind().toLowerCase(Locale.ROOT),
-                                release.revision(),
-                                release.author(),
-                                TimeFormatter.show(release.time()),
-                                release.sha256()
-                                        .substring(
-                                                0, Math.min(12, release.sha256().length())),
-                                release.message());
-                    }
-                    return context.show(table);
-                });
+        Coordinate file = FileAddress.parse(address, cluster);
+        int wanted = Objects.requireNonNullElse(limit, LIMIT);
+        context.answer(new FileApi(context.client()).history(file, wanted), first -> {
+            var table = Table.of("RELEASE", "STATE", "KIND", "REVISION", "AUTHOR", "TIME", "SHA-256", "MESSAGE");
+            for (ReleaseList.Entry entry : readVisible(file, first, wanted)) {
+                ReleaseInfo release = entry.info();
+                table.row(
+                        release.release(),
+                        state(entry, first.current()),
+                        Boolean.TRUE.equals(entry.emergency())
+                                ? "emergency"
+                                : release.kind().toLowerCase(Locale.ROOT),
+                        release.revision(),
+                        release.author(),
+                        TimeFormatter.show(Objects.requireNonNullElse(entry.activated(), release.time())),
+                        release.sha256()
+                                .substring(0, Math.min(12, release.sha256().length())),
+                        release.message());
+            }
+            return context.show(table);
+        });
         return 0;
+    }
+
+    /** Reads further pages to make up for hidden releases. */
+    private List<ReleaseList.Entry> readVisible(Coordinate file, ReleaseList first, int wanted) {
+        List<ReleaseList.Entry> visible = new ArrayList<>();
+        ReleaseList page = first;
+        while (true) {
+            page.releases().stream()
+                    .filter(each -> each.hidden() == null)
+                    .limit(wanted - visible.size())
+                    .forEach(visible::add);
+            if (visible.size() == wanted
+                    || page.before() == null
+                    || page.releases().isEmpty()) return visible;
+            page = context.client()
+                    .get(ApiPath.file(file).resolve("releases").query("before", page.before()), ReleaseList.class)
+                    .body();
+        }
     }
 
     /** Returns whether a release is current or serves a canary (gray) rule, or else how it ended. */

@@ -47,7 +47,8 @@ final class HistoryText {
     private static List<String> describe(HistoryPage.Write write) {
         HistoryPage.Result result = write.result();
         List<String> lines = new ArrayList<>();
-        lines.add(TimeFormatter.show(write.time()) + "  " + result.outcome().replace('-', ' ') + "  " + write.author()
+        lines.add(TimeFormatter.show(write.time()) + "  write " + write.revision() + "  "
+                + result.outcome().replace('-', ' ') + "  " + write.author()
                 + describeOrigin(write)
                 + write.message().lines().findFirst().map(first -> ": " + first).orElse(""));
         for (HistoryPage.File file : write.files()) {
@@ -62,6 +63,10 @@ final class HistoryText {
         if (result.importers() != null) lines.add("  imported by " + String.join(", ", result.importers()));
         if (result.delivery() != null) lines.add("  " + result.delivery());
         if (result.reason() != null) lines.add("  " + result.reason());
+        HistoryPage.Undo undo = write.undone();
+        if (undo != null)
+            lines.add("  undone by " + undo.by() + " at " + TimeFormatter.show(undo.time()) + " (write "
+                    + undo.revision() + ")");
         return lines;
     }
 

@@ -81,6 +81,7 @@ public final class CanaryCommands {
                 content.base64(),
                 null,
                 canary,
+                null,
                 null);
         ChangeSubmitter.submit(context, file.environment(), new ChangeRequest(message, List.of(edit)));
     }

@@ -25,6 +25,8 @@ import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.MessageOption;
+import dev.attune.cli.command.support.RollbackOptions;
+import dev.attune.cli.command.support.RollbackRunner;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.ApiResponse;
@@ -60,8 +62,9 @@ public final class ChangeCommands {
         change.addSubcommand("create", new Create());
         change.addSubcommand("list", new ListAll());
         change.addSubcommand("show", new Show());
-        for (String step : List.of("submit", "approve", "reject", "close", "reopen", "rollback"))
+        for (String step : List.of("submit", "approve", "reject", "close", "reopen"))
             change.addSubcommand(step, stepCommand(step));
+        change.addSubcommand("rollback", new Rollback());
         change.addSubcommand("release", new Release());
         change.addSubcommand("schedule", new Schedule());
         return change;
@@ -82,8 +85,7 @@ public final class ChangeCommands {
                             case "approve" -> "Approve another user's change request.";
                             case "reject" -> "Reject a change request.";
                             case "close" -> "Close a change request that is no longer wanted.";
-                            case "reopen" -> "Reopen a change request as a draft, and remove its approvals.";
-                            default -> "Roll back all files of a released change request.";
+                            default -> "Reopen a change request as a draft, and remove its approvals.";
                         });
         return command;
     }
@@ -109,6 +111,7 @@ public final class ChangeCommands {
     private static String describeState(ChangeInfo change, ApiWords words) {
         String state = words.state(change.state());
         if (Boolean.TRUE.equals(change.outdated())) return state + " (conflict)";
+        if (change.undoneBy() != null) return state + " (undone)";
         return state + (change.state().equals("APPROVED") && change.note() != null ? " (not released)" : "");
     }
 
@@ -314,6 +317,29 @@ public final class ChangeCommands {
                     .resolve(id, step)
                     .queryUnlessEmpty("message", hasReason(step) ? message.text() : "")
                     .queryUnlessEmpty("digest", digest);
+            sendAndPrint(context, context.client(), ApiRequest.of("POST", path));
+            return 0;
+        }
+    }
+
+    @Command(description = "Undo a released change request. Later changes of other keys stay.")
+    static final class Rollback extends BaseCommand {
+        @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
+        String environment = "";
+
+        @Parameters(index = "1", paramLabel = "CHANGE", description = "The ID of the change.")
+        String id = "";
+
+        @Mixin
+        RollbackOptions options = new RollbackOptions();
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            if (!options.isPlain())
+                return new RollbackRunner(context, options, environment).undo(path -> path.query("change", id));
+
+            ApiPath path =
+                    path(environment).resolve(id, "rollback").queryUnlessEmpty("message", options.message.text());
             ApiClient client = context.client();
             sendAndPrint(context, client, ApiRequest.of("POST", path));
             client.delivery().ifPresent(context.terminal()::say);

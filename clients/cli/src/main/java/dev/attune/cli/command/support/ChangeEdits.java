@@ -110,6 +110,7 @@ public record ChangeEdits(ApiClient client, boolean plaintext) {
                 content.base64(),
                 plaintext ? true : null,
                 null,
+                null,
                 null);
     }
 

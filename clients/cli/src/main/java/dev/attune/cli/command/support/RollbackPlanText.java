@@ -1,30 +1,36 @@
-package dev.attune.cli.command.files;
+package dev.attune.cli.command.support;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.changes.RollbackPlan;
+import dev.attune.api.changes.UndoPlan;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.files.FileLocation;
-import dev.attune.cli.command.support.FileAddress;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the plan of a rollback to a time. */
+/** Formats the plans of an undo and of a rollback to a time. */
 final class RollbackPlanText {
     private RollbackPlanText() {}
+
+    static String format(UndoPlan plan) {
+        List<String> lines = new ArrayList<>();
+        for (RollbackPlan.File file : plan.files()) {
+            lines.add(show(file.location()) + (file.to() == 0 ? ": delete" : "") + describeImporters(file.importers()));
+            lines.addAll(describeChanges(file));
+        }
+        plan.endedRollouts().forEach(each -> lines.add(describeEnded(each)));
+        return String.join("\n", lines);
+    }
 
     static String format(RollbackPlan plan) {
         List<String> lines = new ArrayList<>();
         for (RollbackPlan.File file : plan.files()) {
             lines.add(show(file.location()) + ": " + describeMove(file) + describeImporters(file.importers()));
-            for (DiffResponse.Key key : file.keys())
-                lines.add("  " + key.key() + ": " + show(key.before()) + " -> " + show(key.after()));
-            for (DiffResponse.Line line : file.lines())
-                lines.add((line.after() == null ? "  - " : "  + ") + line.text().stripTrailing());
-            if (file.omitted() > 0) lines.add("  and " + file.omitted() + " more");
+            lines.addAll(describeChanges(file));
         }
-        for (long each : plan.endedRollouts())
-            lines.add("Also ends rollout " + each + ", which overlaps with this rollback (may need --emergency)");
+        plan.endedRollouts().forEach(each -> lines.add(describeEnded(each)));
         if (!plan.kept().isEmpty() || !plan.unreadable().isEmpty()) lines.add("Not included:");
         for (String each : plan.unreadable())
             lines.add("  " + each + ": an import that has changed, and that you may not read (ask its owner)");
@@ -32,7 +38,26 @@ final class RollbackPlanText {
         return String.join("\n", lines);
     }
 
+    private static List<String> describeChanges(RollbackPlan.File file) {
+        List<String> lines = new ArrayList<>();
+        List<String> emergencies = new ArrayList<>(ApiValues.orEmpty(file.emergencies()));
+        for (DiffResponse.Key key : file.keys())
+            lines.add("  " + key.key() + ": " + show(key.before()) + " -> " + show(key.after())
+                    + (emergencies.remove(key.key()) ? "  (undoes an emergency release)" : ""));
+        for (DiffResponse.Line line : file.lines())
+            lines.add((line.after() == null ? "  - " : "  + ") + line.text().stripTrailing());
+        if (file.omitted() > 0) lines.add("  and " + file.omitted() + " more");
+        if (!emergencies.isEmpty())
+            lines.add("  (undoes an emergency release of " + String.join(", ", emergencies) + ")");
+        return lines;
+    }
+
+    private static String describeEnded(long rollout) {
+        return "Also ends rollout " + rollout + ", and rolls it back in all its files";
+    }
+
     private static String describeMove(RollbackPlan.File file) {
+        if (file.from() == file.to()) return "unchanged, but its rollout ends";
         if (file.to() == 0) return "delete";
         return file.from() == 0 ? "restore release " + file.to() : "release " + file.from() + " -> " + file.to();
     }

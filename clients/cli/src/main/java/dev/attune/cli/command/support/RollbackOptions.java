@@ -1,0 +1,32 @@
+package dev.attune.cli.command.support;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of the commands that show a rollback and then release it. Filled by picocli. */
+public final class RollbackOptions {
+    @Option(names = "--dry-run", description = "Only show the diff.")
+    public boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation in a terminal.")
+    boolean yes;
+
+    @Mixin
+    public MessageOption message = new MessageOption();
+
+    @Mixin
+    public StrategyOption strategy = new StrategyOption();
+
+    @Mixin
+    public SubmitOption request = new SubmitOption();
+
+    @Mixin
+    public EmergencyOption emergency = new EmergencyOption();
+
+    /** Returns whether the rollback is to be released now, by the default rules. */
+    public boolean isPlain() {
+        return !dryRun && !request.isGiven() && !emergency.isGiven() && strategy.word() == null;
+    }
+}

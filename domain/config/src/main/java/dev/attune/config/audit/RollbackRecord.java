@@ -1,0 +1,51 @@
+package dev.attune.config.audit;
+
+import dev.attune.config.record.Digits;
+import dev.attune.config.record.Records;
+import dev.attune.config.release.Reversal;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Digests;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import java.util.List;
+
+/**
+ * The writes that a rollback takes back. Audit records never change, so this is stored next to them, in the transaction of the rollback, and is
+ * removed with them. Earlier versions ignore it.
+ *
+ * @param timeMillis epoch milliseconds
+ * @param byRollout whether it starts a rollout, whose end stores its {@link WriteResult}
+ */
+public record RollbackRecord(String author, long timeMillis, boolean byRollout, List<Entry> files) {
+    /** Further files of a rollback are not recorded. */
+    public static final int FILES_MAX = 1_000;
+
+    private static final String FOLDER = "audit/rollback/";
+
+    /** The rollback of one file, from one release to another. The number 0 means that the file does not exist. */
+    public record Entry(Coordinate file, long before, long after, Reversal reversal) {}
+
+    public RollbackRecord {
+        files = List.copyOf(files);
+    }
+
+    /** Returns the key range of the rollbacks in a period, without its end. */
+    public static KeyRange between(long fromMillis, long toMillis) {
+        return new KeyRange(SystemKeys.of(toPrefix(fromMillis)), SystemKeys.of(toPrefix(toMillis)));
+    }
+
+    private static String toPrefix(long millis) {
+        return FOLDER + Digits.padded(Math.max(0, millis), 19);
+    }
+
+    public Operation store() {
+        Bytes value = Records.write(this);
+        return Operation.Put.of(SystemKeys.of(toPrefix(timeMillis) + "-" + Digests.sha256(value)), value);
+    }
+
+    public static RollbackRecord decode(Bytes stored) {
+        return Records.read(stored, RollbackRecord.class);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.attune.services.changes;
+
+import dev.attune.config.audit.RollbackRecord;
+import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.diff.ProfileKeys;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Reversal;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.files.StoredPointers;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.outcomes.ReleaseOutcomes;
+import dev.attune.services.outcomes.RolloutIndexCache;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The released rollbacks of one file. It decides which writes they have undone. Not thread-safe; blocks. */
+final class FileRollbacks {
+    private final KeyspaceClient store;
+    private final RolloutIndexCache rollouts;
+    private final StoreView view;
+    private final Coordinate file;
+
+    // Newest first.
+    private final Deque<Rollback> unexamined = new ArrayDeque<>();
+    // Those that are not undone themselves, oldest first.
+    private final Deque<Rollback> standing = new ArrayDeque<>();
+    // Null until it is needed.
+    private @Nullable Map<Long, Long> activations;
+
+    record Rollback(long revision, String author, long timeMillis, RollbackRecord.Entry edit) {
+        /** Returns whether it was made after the write between these releases. */
+        boolean follows(long before, long after) {
+            return edit.after() == 0 ? after > 0 && after <= edit.before() : Math.max(before, after) < edit.after();
+        }
+    }
+
+    FileRollbacks(KeyspaceClient store, RolloutIndexCache rollouts, StoreView view, Coordinate file) {
+        this.store = store;
+        this.rollouts = rollouts;
+        this.view = view;
+        this.file = file;
+    }
+
+    void addOlder(Rollback rollback) {
+        unexamined.addLast(rollback);
+    }
+
+    /** Returns the earliest rollback that has undone the write between these releases, and is not undone itself. */
+    Optional<Rollback> findUndoing(long before, long after) {
+        while (!unexamined.isEmpty()) {
+            Rollback next = unexamined.removeFirst();
+            if (findStanding(next.edit.before(), next.edit.after()).isEmpty()) standing.addFirst(next);
+        }
+        return findStanding(before, after);
+    }
+
+    private Optional<Rollback> findStanding(long before, long after) {
+        return standing.stream().filter(each -> undoes(each, before, after)).findFirst();
+    }
+
+    private boolean undoes(Rollback rollback, long before, long after) {
+        Reversal reversal = rollback.edit.reversal();
+        long restored = reversal.restored();
+        if (reversal.undone() != null) return reversal.undone() == after && restored == before;
+        if (!rollback.follows(before, after) || after == restored) return false;
+        if (after == 0) return restored <= before;
+
+        // The release of a rollout or a canary rule takes effect later than its number suggests.
+        Long activated = readActivations().get(after);
+        if (activated != null && activated > rollback.timeMillis) return false;
+        boolean passed = after > restored || (activated != null && activated > findActivation(restored));
+        return passed && !keeps(rollback, before, after);
+    }
+
+    private long findActivation(long release) {
+        return Optional.ofNullable(readActivations().get(release))
+                .or(() -> read(release).map(stored -> stored.release().timeMillis()))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private Map<Long, Long> readActivations() {
+        if (activations == null)
+            activations = ReleaseOutcomes.readActivations(
+                    store, view.level(), rollouts, file, StoredPointers.read(view, file));
+        return activations;
+    }
+
+    /** Returns whether a rollback has left all values of a write in place, or one of its secrets. */
+    private boolean keeps(Rollback rollback, long before, long after) {
+        Optional<StoredRelease> write = read(after);
+        Optional<StoredRelease> result = read(rollback.edit.after());
+        if (write.isEmpty() || result.isEmpty()) return false;
+        if (write.get().release().sha256().equals(result.get().release().sha256())) return true;
+
+        Map<String, String> values = parse(result.get());
+        List<KeyDiff.Entry> written =
+                KeyDiff.between(read(before).map(this::parse).orElse(Map.of()), parse(write.get()));
+        List<KeyDiff.Entry> kept = written.stream()
+                .filter(each -> Objects.equals(each.after(), values.get(each.key())))
+                .toList();
+        return (!kept.isEmpty() && kept.size() == written.size())
+                || kept.stream()
+                        .anyMatch(each -> each.after() != null && each.after().contains(SecretSyntax.ENCRYPTED_START));
+    }
+
+    private Map<String, String> parse(StoredRelease stored) {
+        return ProfileKeys.read(
+                        file.file(),
+                        stored.formatOf(file.file()),
+                        stored.release().text(),
+                        NodeLimits.parsing())
+                .orElse(Map.of());
+    }
+
+    private Optional<StoredRelease> read(long release) {
+        return release == 0
+                ? Optional.empty()
+                : view.get(FileKeys.release(file, release)).map(StoredRelease::decode);
+    }
+}

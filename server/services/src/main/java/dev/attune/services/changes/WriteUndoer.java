@@ -1,0 +1,159 @@
+package dev.attune.services.changes;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.changes.RollbackPlan;
+import dev.attune.api.changes.UndoPlan;
+import dev.attune.config.change.Change;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.StoredPointers;
+import dev.attune.services.imports.Importers;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.UndoneEmergencies;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.undo.Restoration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Previews, releases or submits the undo of a write whose files the caller may read. Thread-safe; blocks. */
+public final class WriteUndoer {
+    private final KeyspaceClient store;
+    private final Transactions transactions;
+    private final WritePipeline pipeline;
+    private final ChangeService changes;
+    private final ChangeRollback rollback;
+    private final Audit audit;
+
+    /**
+     * The options of the release.
+     *
+     * @param strategy null for the default of the environment
+     */
+    public record Options(String message, boolean emergency, @Nullable WriteStrategy strategy) {}
+
+    public WriteUndoer(KeyspaceClient store, WritePipeline pipeline, ChangeService changes, Audit audit) {
+        this.store = store;
+        this.transactions = new Transactions(store);
+        this.pipeline = pipeline;
+        this.changes = changes;
+        this.rollback = new ChangeRollback(store, pipeline, audit);
+        this.audit = audit;
+    }
+
+    public UndoPlan preview(Principal caller, UndoTarget target) {
+        ReleaseMetadata metadata = toMetadata(caller, target, "", false);
+        List<FileEdit> permitted = RollbackRules.selectPermitted(caller, target.toEdits());
+        return transactions.run(view -> {
+            List<RollbackPlan.File> files = compare(view, caller, target, metadata);
+            if (target.rollout() > 0)
+                return new UndoPlan(
+                        target.revision(), target.author(), target.message(), files, target.rollout(), List.of(), null);
+
+            String restriction =
+                    RollbackRules.findRestriction(pipeline, view, new Batch(permitted, metadata, Clearance.UNDO));
+            Set<Long> ended = pipeline.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
+            return new UndoPlan(
+                    target.revision(), target.author(), target.message(), files, null, List.copyOf(ended), restriction);
+        });
+    }
+
+    private List<RollbackPlan.File> compare(
+            StoreView view, Principal caller, UndoTarget target, ReleaseMetadata metadata) {
+        String environment = target.moves().get(0).file().environment();
+        FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
+        List<FileSnapshot> files = target.moves().stream()
+                .map(each -> FileSnapshot.read(view, cache, each.file()))
+                .toList();
+        Map<Coordinate, List<String>> importers = new Importers(view, Map.of())
+                .findApplications(
+                        files.stream().filter(each -> each.settings().shared()).toList());
+        UndoneEmergencies emergencies = new UndoneEmergencies(store, environment, view.level());
+
+        RollbackDiff diff = new RollbackDiff();
+        for (int i = 0; i < files.size(); i++) {
+            FileSnapshot file = files.get(i);
+            FileMove move = target.moves().get(i);
+            List<String> visible = importers.getOrDefault(move.file(), List.of()).stream()
+                    .filter(name -> caller.rights().allows(Verb.READ, environment, name, ""))
+                    .toList();
+            RollbackDiff.Side earlier = readSide(file, move.before());
+            if (target.rollout() > 0) {
+                diff.add(move.file(), readSide(file, move.after()), earlier, visible, List.of());
+            } else {
+                Bytes content = resolve(view, FileEdit.undo(move.file(), move.before(), move.after()), metadata);
+                diff.add(
+                        move.file(),
+                        readSide(file, file.current()),
+                        new RollbackDiff.Side(move.before(), earlier.format(), content, Map.of()),
+                        visible,
+                        emergencies.listKeys(file, content));
+            }
+        }
+        return diff.files();
+    }
+
+    private static RollbackDiff.Side readSide(FileSnapshot file, long number) {
+        if (number == 0) return RollbackDiff.Side.ABSENT;
+        StoredRelease stored = file.readRelease(number);
+        return new RollbackDiff.Side(
+                number, stored.formatOf(file.file().file()), stored.release().text(), Map.of());
+    }
+
+    private Bytes resolve(StoreView view, FileEdit edit, ReleaseMetadata metadata) {
+        try {
+            Restoration.requireUnchanged(
+                    FileSnapshot.read(view, new FileSnapshot.SettingsCache(), edit.file()), edit.base());
+            return pipeline.resolveContent(view, edit, metadata);
+        } catch (AttuneException e) {
+            throw new AttuneException(e.code(), edit.file() + ": " + e.getMessage(), e);
+        }
+    }
+
+    public Delivered<Change> release(Principal caller, UndoTarget target, Options options) {
+        List<FileEdit> edits = target.toEdits();
+        RollbackRules.requirePermissions(caller, edits, options.emergency);
+
+        String id = changes.generateId();
+        ChangeRollback.Result done = transactions.run(view -> {
+            Batch batch =
+                    new Batch(edits, toMetadata(caller, target, options.message, options.emergency), Clearance.UNDO);
+            return rollback.release(view, batch, options.strategy, id, null);
+        });
+        return new Delivered<>(done.undo().result(), done.undo().status().warn(done.warning()));
+    }
+
+    public Change submit(Principal caller, String environment, UndoTarget target, String message) {
+        ReleaseMetadata metadata = toMetadata(caller, target, message, false);
+        List<ChangeService.Text> texts = transactions.run(view -> target.toEdits().stream()
+                .map(each -> toText(view, each, metadata))
+                .toList());
+        Change draft = changes.create(caller, environment, metadata.message(), texts);
+        return changes.submit(caller, environment, draft.id());
+    }
+
+    private ChangeService.Text toText(StoreView view, FileEdit edit, ReleaseMetadata metadata) {
+        Bytes content = resolve(view, edit, metadata);
+        long base = StoredPointers.read(view, edit.file()).stable();
+        return new ChangeService.Text(ChangeRollback.toEdit(edit, base), content);
+    }
+
+    private ReleaseMetadata toMetadata(Principal caller, UndoTarget target, String message, boolean emergency) {
+        return RollbackRules.toMetadata(caller, message, "Undo " + target.name(), emergency, audit.millis());
+    }
+}

@@ -1,0 +1,36 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.audit.RollbackRecord;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.Reversal;
+import dev.attune.model.config.ReleaseKind;
+import dev.attune.model.kv.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates the {@link RollbackRecord} of a write. */
+final class RollbackRecords {
+    private RollbackRecords() {}
+
+    /** Returns nothing unless the batch rolls a file back. */
+    static Optional<Operation> plan(Batch batch, List<PlannedWrites.Move> moves, boolean byRollout) {
+        ReleaseMetadata metadata = batch.metadata();
+        boolean rollback = metadata.kind() == ReleaseKind.ROLLBACK
+                || batch.edits().stream().anyMatch(each -> each.reversal() != null);
+        // Only a dry run lacks the move of an edit.
+        if (!rollback || moves.size() < batch.edits().size()) return Optional.empty();
+
+        List<RollbackRecord.Entry> files = new ArrayList<>();
+        for (int i = 0; i < moves.size() && files.size() < RollbackRecord.FILES_MAX; i++) {
+            PlannedWrites.Move move = moves.get(i);
+            FileEdit edit = batch.edits().get(i);
+            Reversal reversal = edit instanceof FileEdit.Delete ? Reversal.backTo(0) : edit.reversal();
+            if (reversal != null && move.before() != move.after())
+                files.add(new RollbackRecord.Entry(move.file(), move.before(), move.after(), reversal));
+        }
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RollbackRecord(metadata.author(), metadata.timeMillis(), byRollout, files).store());
+    }
+}

@@ -1,0 +1,89 @@
+package dev.attune.workflows.history;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.changes.UndoPlan;
+import dev.attune.api.changes.UndoResponse;
+import dev.attune.config.change.Change;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.rollout.coordinate.RolloutControl;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.changes.ChangeJson;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.changes.UndoTarget;
+import dev.attune.services.changes.WriteUndoer;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.rollouts.RolloutService;
+import java.util.List;
+
+/**
+ * Undoes one write, and leaves the later ones alone. Each call fails with {@code CONFLICT} if somebody has changed one of its keys since.
+ * Thread-safe; blocks.
+ */
+public final class UndoService {
+    private final KeyspaceClient store;
+    private final RolloutIndexCache index;
+    private final ChangeService changes;
+    private final RolloutService rollouts;
+    private final WriteUndoer undoer;
+
+    public UndoService(
+            KeyspaceClient store, WritePipeline pipeline, ChangeService changes, RolloutService rollouts, Audit audit) {
+        this.store = store;
+        this.index = pipeline.rolloutIndex();
+        this.changes = changes;
+        this.rollouts = rollouts;
+        this.undoer = new WriteUndoer(store, pipeline, changes, audit);
+    }
+
+    /** Returns what the undo would do. */
+    public UndoPlan preview(Principal caller, String environment, WriteSelector write) {
+        caller.require(List.of(Verb.READ), environment, "", "");
+        return undoer.preview(caller, find(caller, environment, write));
+    }
+
+    /** Releases the undo as a change, or aborts the rollout of a write that is in progress. */
+    public Delivered<UndoResponse> release(
+            Principal caller, String environment, WriteSelector write, WriteUndoer.Options options) {
+        caller.require(List.of(Verb.ROLLBACK), environment, "", "");
+        UndoTarget target = find(caller, environment, write);
+        if (target.rollout() == 0)
+            return undoer.release(caller, target, options).map(change -> new UndoResponse(ChangeJson.of(change), null));
+
+        rollouts.command(caller, environment, target.rollout(), RolloutControl.Kind.ABORT, options.message());
+        return Delivered.atOnce(new UndoResponse(null, target.rollout()));
+    }
+
+    /** Submits the undo as a change request. */
+    public Change submit(Principal caller, String environment, WriteSelector write, String message) {
+        caller.require(List.of(Verb.EDIT), environment, "", "");
+        UndoTarget target = find(caller, environment, write);
+        if (target.rollout() > 0)
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Rollout " + target.rollout() + " is in progress, and aborting it needs no approval.");
+        return undoer.submit(caller, environment, target, message);
+    }
+
+    private UndoTarget find(Principal caller, String environment, WriteSelector write) {
+        if (write instanceof WriteSelector.OfChange change)
+            return UndoTarget.of(environment, changes.get(caller, environment, change.id()));
+        if (write instanceof WriteSelector.OfRollout rollout)
+            return UndoTarget.of(
+                    rollouts.get(caller, environment, rollout.number()).record());
+
+        return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
+            WriteFinder finder =
+                    new WriteFinder(view, new WriteResultReader(store, index, view, environment), caller, environment);
+            return write instanceof WriteSelector.LastOfFile last
+                    ? finder.findLast(last.file())
+                    : finder.findAt(((WriteSelector.AtRevision) write).revision());
+        });
+    }
+}

@@ -1,0 +1,132 @@
+package dev.attune.workflows.history;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.config.audit.WriteRecord.Action;
+import dev.attune.config.audit.WriteRecord.Edit;
+import dev.attune.config.audit.WriteResult;
+import dev.attune.config.audit.WriteResult.Outcome;
+import dev.attune.config.change.Change;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.FilePlanner;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.services.audit.AuditScanner;
+import dev.attune.services.changes.UndoTarget;
+import dev.attune.services.keyspace.StoreView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds a write in the audit log for an undo. The caller must be able to read all of its files. Not thread-safe; blocks. */
+final class WriteFinder {
+    private static final int SCANNED_MAX = 100_000;
+
+    private final StoreView view;
+    private final WriteResultReader results;
+    private final Principal caller;
+    private final String environment;
+
+    WriteFinder(StoreView view, WriteResultReader results, Principal caller, String environment) {
+        this.view = view;
+        this.results = results;
+        this.caller = caller;
+        this.environment = environment;
+    }
+
+    UndoTarget findAt(long revision) {
+        return toTarget(scan(Math.min(revision, view.revision()) + 1, 0)
+                .findFirst()
+                .filter(each -> each.revision() == revision)
+                .orElseThrow(() -> new AttuneException(
+                        ErrorCode.NOT_FOUND,
+                        "There is no write " + revision + " in " + environment
+                                + ". To list the writes, run: attune history " + environment)));
+    }
+
+    UndoTarget findLast(Coordinate file) {
+        caller.require(file, Verb.READ);
+        if (view.get(FileKeys.pointer(file)).isEmpty()) throw FilePlanner.notFound(file);
+        AuditedWrite newest = scan(Long.MAX_VALUE, 0)
+                .filter(each -> affects(each, file))
+                .findFirst()
+                .orElseThrow(() -> new AttuneException(
+                        ErrorCode.NOT_FOUND,
+                        "The history has no recent write of " + file
+                                + " (expected: the number of the release to go back to)"));
+
+        // A rollout that began earlier may have committed later.
+        return toTarget(scan(newest.revision(), results.findEarliestStart(newest.timeMillis()))
+                .filter(each -> each.rollout() > 0 && affects(each, file))
+                .reduce(newest, (last, each) -> findEffectRevision(each) > findEffectRevision(last) ? each : last));
+    }
+
+    private long findEffectRevision(AuditedWrite write) {
+        return write.rollout() == 0
+                ? write.revision()
+                : view.get(WriteResult.key(write.revision()))
+                        .map(KeyValue::modRevision)
+                        .orElse(write.revision());
+    }
+
+    private Stream<AuditedWrite> scan(long beforeRevision, long sinceMillis) {
+        AuditScanner log = new AuditScanner(view, beforeRevision, sinceMillis, '"' + environment);
+        return Stream.iterate(log.next(SCANNED_MAX), Optional::isPresent, previous -> log.next(SCANNED_MAX))
+                .flatMap(commit -> AuditedWrite.read(view, environment, commit.orElseThrow()).stream());
+    }
+
+    private boolean affects(AuditedWrite write, Coordinate file) {
+        return write.files().stream()
+                        .anyMatch(each -> each.file().equals(file)
+                                && each.action() != Action.TUNING
+                                && each.action() != Action.RESTART)
+                && !hasFailed(results.read(write));
+    }
+
+    private static boolean hasFailed(WriteResult result) {
+        return result.outcome() == Outcome.REFUSED || result.outcome() == Outcome.ROLLED_BACK;
+    }
+
+    private UndoTarget toTarget(AuditedWrite write) {
+        write.files().forEach(each -> caller.require(each.file(), Verb.READ));
+        WriteResult result = results.read(write);
+        if (hasFailed(result)) throw refuse("This write was refused or rolled back, so there is nothing to undo.");
+
+        Optional<Change> change = AuditedWrite.readChange(view, environment, write.change());
+        List<FileMove> moves = write.withFiles(write.files().stream()
+                        .map(each -> EditComparison.complete(view, each, write.revision()))
+                        .toList())
+                .findMoves(view)
+                .or(() -> change.map(each -> UndoTarget.of(environment, each).moves()))
+                .orElseThrow(() -> refuse(
+                        "The releases of this write are not known (expected: a rollback to a release or a time)"));
+        if (moves.isEmpty()) throw refuse(explainIrreversible(write.files().get(0)));
+
+        return new UndoTarget(
+                "write " + write.revision(),
+                write.revision(),
+                change.map(Change::author).orElse(write.who()),
+                write.message(),
+                moves,
+                result.outcome() == Outcome.IN_PROGRESS ? result.rollout() : 0);
+    }
+
+    private static String explainIrreversible(Edit edit) {
+        String rule = edit.file() + " " + edit.rule();
+        return switch (edit.action()) {
+            case CANARY_SET, CANARY_CHANGE ->
+                "This write has set a canary rule. To remove it, run: attune canary drop " + rule;
+            case CANARY_DROP -> "This write has dropped a canary rule. To set it again, use: attune canary set " + rule;
+            case TUNING -> "A tuning policy made this write. To replace its value, use attune set.";
+            case RESTART, ROLLBACK, RELEASE, DELETE, CANARY_RELEASE ->
+                "This write changed no file, so there is nothing to undo.";
+        };
+    }
+
+    private static AttuneException refuse(String message) {
+        return new AttuneException(ErrorCode.FAILED_PRECONDITION, message);
+    }
+}

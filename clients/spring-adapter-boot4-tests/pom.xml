@@ -73,4 +73,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The short form of .ci/run tests the adapters only on Spring Boot 3. -->
+      <id>short-run</id>
+      <activation><property><name>env.ATTUNE_SHORT_RUN</name><value>true</value></property></activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -14,7 +14,7 @@
 
   <properties>
     <junit.version>${junit6.version}</junit.version>
-    <!-- Only the profiles `full` and `rest` build this module's tests, and both run all of them. -->
+    <!-- Only the profiles `full` and `rest` build this module's tests, and both ignore their tags. -->
     <maven.test.skip>${attune.quick}</maven.test.skip>
     <attune.test.groups/>
   </properties>
@@ -66,4 +66,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The short form of .ci/run tests loading, live values, validation and health on this version. -->
+      <id>short-run</id>
+      <activation><property><name>env.ATTUNE_SHORT_RUN</name><value>true</value></property></activation>
+      <properties>
+        <surefire.includes>**/BootVersionsTest.java,**/SpringClassesTest.java,**/ImportTest.java,**/LiveTest.java,**/ReleaseValidationTest.java,**/StatusTest.java,**/HealthCheckTest.java</surefire.includes>
+      </properties>
+    </profile>
+  </profiles>
 </project>

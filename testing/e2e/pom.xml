@@ -106,8 +106,8 @@
         <configuration>
           <!-- Most tests wait for other processes, and none asserts on elapsed time. -->
           <forkCount>3</forkCount>
-          <!-- The same on every machine. The last packages have short tests, so the JVMs finish together. -->
-          <runOrder>alphabetical</runOrder>
+          <!-- The same on every machine. The longest tests start first, so the JVMs finish together. -->
+          <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <attune.maven.repository>${settings.localRepository}</attune.maven.repository>
             <attune.maven.userSettings>${session.request.userSettingsFile.path}</attune.maven.userSettings>

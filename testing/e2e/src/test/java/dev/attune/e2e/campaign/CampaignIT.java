@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.e2e.cluster.EarlierVersions;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import java.io.IOException;
@@ -20,15 +21,17 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Runs the chaos test for some seconds on each engine, and saves the evidence of a violation in {@code target}. It saturates two cores,
- * so beside other tests, a killed node can need minutes to start.
+ * so beside other tests, a killed node can need minutes to start. The short run gives each engine one of the two workloads.
  */
 @Tag("exclusive")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs({Needs.ROOT, "unshare --mount --net true", "ip", "nft"})
 class CampaignIT {
     private static final List<String> SLICE = List.of(
+            "--engine",
+            RunScope.choose("paxos", "both"),
             "--seed",
-            "20261218",
+            RunScope.choose("20261219", "20261218"),
             "--round",
             "8",
             "--clients",
@@ -46,7 +49,10 @@ class CampaignIT {
 
         assertThat(ended.code()).as(ended.text()).isZero();
         List<MatchResult> rows = ROW.matcher(ended.text()).results().toList();
-        assertThat(rows).as(ended.text()).extracting(row -> row.group(1)).containsExactly("paxos", "raft");
+        assertThat(rows)
+                .as(ended.text())
+                .extracting(row -> row.group(1))
+                .isEqualTo(RunScope.choose(List.of("paxos"), List.of("paxos", "raft")));
         for (MatchResult row : rows) {
             assertThat(number(row.group(2))).as("operations: " + row.group()).isPositive();
             assertThat(number(row.group(3))).as("faults: " + row.group()).isPositive();
@@ -61,12 +67,13 @@ class CampaignIT {
         List<Path> released = EarlierVersions.listLibraries();
         ProcessResult ended = runWrites(
                 "--cluster three --round 15 --environments 6 --faults KILL_LEADER,PAUSE,CUT,STALLED_DISK --keep target/campaign-faults",
+                "--engine",
+                RunScope.choose("raft", "both"),
                 "--earlier",
                 released.get(released.size() - 1).resolve("..").toString());
         assertThat(ended.code()).as(ended.text()).isZero();
-        assertThat(ended.text())
-                .contains("| paxos, 3 nodes |", "| raft, 3 nodes |")
-                .doesNotContain("Faults: none");
+        for (String engine : RunScope.listEngines()) assertThat(ended.text()).contains("| " + engine + ", 3 nodes |");
+        assertThat(ended.text()).doesNotContain("Faults: none");
     }
 
     static ProcessResult runWrites(String options, String... more) throws IOException, InterruptedException {

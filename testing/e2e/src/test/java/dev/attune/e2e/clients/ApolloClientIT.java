@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.MayBeRerun;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.rest.RawHttp;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +53,7 @@ final class ApolloClientIT {
     }
 
     @Test
+    @OnlyInLongRun
     void anApplicationWithAnAccessKey_isServedWhenItsClientsSign() throws Exception {
         try (FacadeCluster centre = FacadeCluster.start(1, directory, "apollo", "")) {
             centre.release("billing", "application.properties", "greeting=signed\n");
@@ -72,6 +74,7 @@ final class ApolloClientIT {
     }
 
     @Test
+    @OnlyInLongRun
     void buildTools_editItemsAndReleaseThem() throws Exception {
         try (FacadeCluster centre = FacadeCluster.start(1, directory, "apollo", "")) {
             centre.release("orders", "application.properties", "size=1\nold=x\n");
@@ -91,6 +94,7 @@ final class ApolloClientIT {
     }
 
     @Test
+    @OnlyInLongRun
     void clientsRead_areToldOfChanges_andGoOnWhenTheirNodeDies() throws Exception {
         try (FacadeCluster centre = FacadeCluster.start(3, directory, "apollo", ",nodes=NODES")) {
             centre.release("orders", "application.properties", "greeting=hello ${name}\n");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
-import dev.attune.e2e.OnlyInLongRun;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
 import dev.attune.harness.rest.RestClient;
@@ -70,8 +70,14 @@ final class BootVersionsIT {
         application_starts_appliesARelease_andRejectsAnInvalidOne(boot, null);
     }
 
+    @Test
+    @OnlyInLongRun
+    void newestLine_worksToo() throws Exception {
+        application_starts_appliesARelease_andRejectsAnInvalidOne("4.0.2", "5.0.3");
+    }
+
     @ParameterizedTest
-    @CsvSource({"2.7.18, 3.1.8", "4.0.2, 5.0.3"})
+    @CsvSource("2.7.18, 3.1.8")
     void application_starts_appliesARelease_andRejectsAnInvalidOne(String boot, @Nullable String cloud)
             throws Exception {
         String name = "boot-" + boot.replace('.', '-');
@@ -106,6 +112,7 @@ final class BootVersionsIT {
     }
 
     @Test
+    @OnlyInLongRun
     void olderVersion_namesTheSupportedOnes() throws Exception {
         try (RunningProcess application = launcher("2.6.15", "old", List.of()).start()) {
             assertThat(application.awaitExit(TIMEOUT)).isNotZero();

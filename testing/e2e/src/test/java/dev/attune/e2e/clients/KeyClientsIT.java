@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
@@ -86,6 +87,7 @@ final class KeyClientsIT {
     }
 
     @Test
+    @OnlyInLongRun
     void springCloudConsul_followsItsConfiguration() throws Exception {
         String[] libraries = {
             "org.springframework.cloud:spring-cloud-starter-consul-config:4.3.0", "org.springframework:spring-web:6.2.7"

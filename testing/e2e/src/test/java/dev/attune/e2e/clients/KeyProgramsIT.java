@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.e2e.MayBeRerun;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(900)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @MayBeRerun
+@OnlyInLongRun
 final class KeyProgramsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final Path NODE_SCRIPT =

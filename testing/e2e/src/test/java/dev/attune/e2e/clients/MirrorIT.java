@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.cli.AttuneCli;
 import dev.attune.cli.output.Terminal;
+import dev.attune.harness.junit.OnlyInLongRun;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An environment that follows another centre, which is played by Attune's port for that centre's clients. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@OnlyInLongRun
 final class MirrorIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

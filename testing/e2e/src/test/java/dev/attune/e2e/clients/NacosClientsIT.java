@@ -1,6 +1,7 @@
 package dev.attune.e2e.clients;
 
 import dev.attune.e2e.MayBeRerun;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.ports.Ports;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nacos' own clients: 1.x over HTTP, 2.x and 3.x over gRPC. */
 @MayBeRerun
+@OnlyInLongRun
 final class NacosClientsIT {
     private static final List<String> VERSIONS = List.of("1.4.8", "2.5.1", "3.0.3", "3.1.1");
     private static final Duration SOON = Duration.ofMinutes(2);

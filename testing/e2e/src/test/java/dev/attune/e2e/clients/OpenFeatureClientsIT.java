@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.MayBeRerun;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.ports.Ports;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** OpenFeature's own providers: one that asks over HTTP, and flagd's, which evaluates itself or asks over gRPC. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @MayBeRerun
+@OnlyInLongRun
 final class OpenFeatureClientsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Map<String, Integer> PORT_ABOVE_BY_KIND = Map.of("ofrep", 0, "sync", -1, "rpc", -3);

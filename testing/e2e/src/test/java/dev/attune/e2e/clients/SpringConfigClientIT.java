@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.e2e.MayBeRerun;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.rest.RestClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Spring Cloud Config's own client, with the Spring Boot that belongs to each version. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @MayBeRerun
+@OnlyInLongRun
 final class SpringConfigClientIT {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Map<String, String> BOOT_BY_CLIENT = Map.of("4.3.0", "3.5.16", "5.0.2", "4.0.2");

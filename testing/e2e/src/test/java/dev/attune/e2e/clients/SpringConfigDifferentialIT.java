@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.ports.Ports;
 import java.net.http.HttpResponse;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same files and questions to Spring's own config server. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@OnlyInLongRun
 final class SpringConfigDifferentialIT {
     private static final Map<String, String> FILES = Map.of(
             "application.yml", "shared: 1\nboth: shared\nurl: http://${host:localhost}/a\n",

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.e2e.workload.RecordedLoad;
 import dev.attune.e2e.workload.RecordedRun;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import java.nio.file.Files;
@@ -48,6 +49,7 @@ class FaultIT {
     }
 
     @Test
+    @OnlyInLongRun
     void allNodesKilledAtOnce_loseNothing() throws Exception {
         run((cluster, load) -> {
             for (int i = 0; i < 2; i++) {
@@ -59,11 +61,13 @@ class FaultIT {
     }
 
     @Test
+    @OnlyInLongRun
     void pausedFollower_blocksNoWritesAndCatchesUp() throws Exception {
         run((cluster, load) -> writeWhilePaused(cluster.follower(), load));
     }
 
     @Test
+    @OnlyInLongRun
     void pausedLeader_isReplacedAndServesNothingStaleWhenItResumes() throws Exception {
         run((cluster, load) -> writeWhilePaused(cluster.leader(), load));
     }
@@ -76,6 +80,7 @@ class FaultIT {
 
     @Test
     @Needs(SmallDisk.REQUIREMENT)
+    @OnlyInLongRun
     void oneFullDisk_stopsNeitherTheOthersNorARestartWithFreeSpace() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("n1/data"), 512)) {
             run((cluster, load) -> {

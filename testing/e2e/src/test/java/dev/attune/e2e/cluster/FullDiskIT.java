@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** One process whose data lies on a small disk that somebody else fills. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -38,7 +39,7 @@ class FullDiskIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos"})
+    @MethodSource(RunScope.ENGINES)
     void a_full_disk_refuses_writes_and_nothing_else_until_there_is_room(String engine) throws Exception {
         cluster = ServerCluster.prepare(1, directory, engine);
         ServerProcess server = cluster.servers().get(0);

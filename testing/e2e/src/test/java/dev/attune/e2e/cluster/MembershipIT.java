@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.attune.client.AttuneClient;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.model.Bytes;
@@ -82,6 +83,7 @@ class MembershipIT {
 
     @Test
     @DisplayName("G10: five nodes serve with any two gone, and agree when they are back")
+    @OnlyInLongRun
     void five_nodes_survive_the_loss_of_two() throws Exception {
         cluster = ServerCluster.prepare(5, directory);
         cluster.start();
@@ -104,6 +106,7 @@ class MembershipIT {
 
     @Test
     @DisplayName("a node runs on JDK 25, also on the data of one that ran on 17")
+    @OnlyInLongRun
     void newer_jdk_serves_the_same_data() throws Exception {
         Path newer = jdk25().orElse(null);
         if (newer == null) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.RestClient;
@@ -21,7 +22,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A voter and a read replica. Pausing the voter's process cuts the replica off. */
 @Timeout(600)
@@ -33,7 +34,7 @@ final class ReadReplicaIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"raft", "paxos"})
+    @MethodSource(RunScope.ENGINES)
     void replica_servesItsRegion_alsoWhileItIsCutOff(String engine) throws Exception {
         try (ServerCluster cluster = ServerCluster.prepare(1, directory, engine)) {
             cluster.start();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.model.config.InstanceSpec;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applications that left a node while it was down are spread again on request. */
+@OnlyInLongRun
 final class RebalanceIT {
     private static final int INSTANCES = 21;
     private static final String FILE = "/api/v1/envs/prod/apps/orders/files/application.properties";

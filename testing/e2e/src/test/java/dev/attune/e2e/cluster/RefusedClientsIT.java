@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.RestClient;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A voter and a read replica that is drained, loses its encryption key and is removed. The application knows both. */
 @Timeout(900)
+@OnlyInLongRun
 final class RefusedClientsIT {
     private static final String FILE = "prod/orders/application.properties";
     private static final String OTHER_KEY = "other " + Base64.getEncoder().encodeToString(new byte[32]) + "\n";

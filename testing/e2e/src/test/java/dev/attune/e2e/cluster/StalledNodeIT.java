@@ -7,6 +7,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.e2e.campaign.site.FaultLibrary;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.RestClient;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Three nodes. The disk of n1 stalls while it leads, and then gets full while it follows. */
 @Timeout(900)
 @Needs({"cc", SmallDisk.REQUIREMENT})
+@OnlyInLongRun
 final class StalledNodeIT {
     private static final String FILE = "prod/orders/application.properties";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.process.ProcessLauncher;
@@ -50,8 +51,8 @@ class UpgradeIT {
 
     static Stream<Arguments> versionsAndEngines() {
         List<Path> libs = EarlierVersions.listLibraries();
-        // The latest release runs on both engines, and the older ones take turns.
-        return IntStream.rangeClosed(0, libs.size())
+        // The engines take turns. In the long run, the latest release gets both.
+        return IntStream.range(0, libs.size() + RunScope.choose(0, 1))
                 .mapToObj(i -> Arguments.of(libs.get(Math.min(i, libs.size() - 1)), i % 2 == 0 ? "raft" : "paxos"));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that pages stay small however much data there is. {@link ConsoleBenchmark} measures their speed. */
 @Needs({"node", Needs.BROWSER})
+@OnlyInLongRun
 class ConsoleLimitsIT extends ConsoleFixture {
     private static final int FILES = 2_000;
     private static final int INSTANCES = 1_000;

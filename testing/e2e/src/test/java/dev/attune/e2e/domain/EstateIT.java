@@ -2,6 +2,7 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerProcess;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,7 @@ final class EstateIT {
     }
 
     @Test
+    @OnlyInLongRun
     void secrets_areMaskedEverywhereRotatedWhileServing_andMissedByNameWhenTheirKeyIsGone() throws Exception {
         String file = "vault/orders/app.yaml";
         centre.ok("user: orders\npassword: '{secret}" + SECRET + "'\n", "put", file);

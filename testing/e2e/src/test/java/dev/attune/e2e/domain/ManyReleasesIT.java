@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Releases in a row while subscribers follow. 500 releases and 200 subscribers, each with its own connection, unless told;
+ * Releases in a row while subscribers follow. Up to 500 releases and 200 subscribers, each with its own connection, unless told;
  * the whole of it: {@code -Dattune.releases=10000 -Dattune.subscribers=1000 -Dattune.perConnection=20}.
  */
 @Timeout(value = 1800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -38,7 +39,7 @@ final class ManyReleasesIT {
 
     @Test
     void everySubscriber_endsWithTheLastRelease() throws Exception {
-        int releases = Integer.getInteger("attune.releases", 500);
+        int releases = Integer.getInteger("attune.releases", RunScope.choose(100, 500));
         int subscribers = Integer.getInteger("attune.subscribers", 200);
         int perConnection = Integer.getInteger("attune.perConnection", 1);
         List<AttuneClient> clients = new ArrayList<>();

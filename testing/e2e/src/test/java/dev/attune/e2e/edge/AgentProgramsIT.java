@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.process.ProcessLauncher;
@@ -134,6 +135,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs({"/usr/sbin/nginx -v", "curl"})
+    @OnlyInLongRun
     void twoNginx_takeTurns_refuseALockout_andDoNotBlockEachOther() throws Exception {
         put("turns", "values.yaml", "status: 200");
         put("turns", "users", "ann:{PLAIN}one");
@@ -184,6 +186,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs("/usr/sbin/haproxy -v")
+    @OnlyInLongRun
     void haproxyPreset_checksWithTheFilesAndVariablesOfTheProgram_alsoWhileItIsDown() throws Exception {
         int port = Ports.free();
         Path home = install("haproxy", port);
@@ -236,6 +239,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs("/usr/sbin/haproxy -v")
+    @OnlyInLongRun
     void threeHaproxy_getABackendFromAttuneSet() throws Exception {
         put("haproxy", "values.yaml", "servers:\n  - 127.0.0.1:" + Ports.free() + "\n");
         put(
@@ -281,6 +285,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs("prometheus")
+    @OnlyInLongRun
     void prometheus_seesEachReleaseOfItsTargets_withoutAReload() throws Exception {
         int port = Ports.free();
         Path home = install("prometheus", port);
@@ -312,6 +317,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs("pg_lsclusters --no-header")
+    @OnlyInLongRun
     void baseBackup_ofAManagedDataDirectory_starts() throws Exception {
         Path home = Files.createDirectory(directory.resolve("postgres"));
         // The user postgres may be unable to read the build directory.
@@ -363,6 +369,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs("/usr/sbin/haproxy -v")
+    @OnlyInLongRun
     void haproxyPreset_repairsAStoppedProgram() throws Exception {
         int port = Ports.free();
         Path home = install("haproxy", port);
@@ -379,6 +386,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs("prometheus")
+    @OnlyInLongRun
     void prometheusPreset_repairsAStoppedProgram_andLetsItReadASecret() throws Exception {
         int port = Ports.free();
         Path home = install("prometheus", port);
@@ -397,6 +405,7 @@ final class AgentProgramsIT {
 
     @Test
     @Needs("pg_lsclusters --no-header")
+    @OnlyInLongRun
     void postgresqlPreset_repairsAStoppedProgram_andNamesWhatNeedsARestart() throws Exception {
         Path home = Files.createDirectory(directory.resolve("pg"));
         shell(home, "chown postgres .");

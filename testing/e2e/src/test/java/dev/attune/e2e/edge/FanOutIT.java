@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Many subscribers of one application, one of which does not take what it is sent. */
 @DisplayName("W11: one receiver that stands still delays nobody, and gets the newest state once it goes on")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@OnlyInLongRun
 final class FanOutIT {
     private static final Coordinate FILE =
             new Coordinate("prod", "fan", Coordinate.DEFAULT_CLUSTER, "application.properties");

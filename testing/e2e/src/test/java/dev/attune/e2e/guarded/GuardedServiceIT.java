@@ -2,6 +2,7 @@ package dev.attune.e2e.guarded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * TuningBenchmark} measures the verdicts on smaller ones.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@OnlyInLongRun
 final class GuardedServiceIT {
     private static final String GUARDS =
             """

@@ -6,6 +6,7 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.UnaryGrpcClient;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a short slice unless the property {@code attune.overload} is {@code full}.
  */
 @Tag("exclusive")
+@OnlyInLongRun
 class OverloadIT {
     private static final boolean FULL = "full".equals(System.getProperty("attune.overload"));
     private static final long SEED = Long.getLong("attune.overload.seed", 1);

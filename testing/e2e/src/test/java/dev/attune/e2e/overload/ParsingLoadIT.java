@@ -3,7 +3,7 @@ package dev.attune.e2e.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.e2e.OnlyInLongRun;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.RestClient;
@@ -67,6 +67,7 @@ final class ParsingLoadIT {
     }
 
     @Test
+    @OnlyInLongRun
     void textThatIsCopiedForEachKey_endsNoNode() throws Exception {
         String name = "n".repeat(100_000);
         Map<String, String> files = new TreeMap<>(Map.of(
@@ -97,6 +98,7 @@ final class ParsingLoadIT {
     }
 
     @Test
+    @OnlyInLongRun
     void fileWithThousandsOfSecrets_isEncryptedAndRevealed() throws Exception {
         String content = join(10_000, i -> "k" + i + ": '{secret}v" + i + "'\n");
         try (ServerCluster cluster = prepare()) {
@@ -157,6 +159,7 @@ final class ParsingLoadIT {
     }
 
     @Test
+    @OnlyInLongRun
     void listsAndImportsThatCannotFit_areTooLarge_andTokensCanStillBeRevoked() throws Exception {
         String grant = ",{\"environment\": \"N\", \"application\": \"N\", \"file\": \"N\", \"verbs\": [\"read\"]}";
         String token = "{\"name\": \"t\", \"role\": \"scoped\", \"grants\": ["

@@ -2,9 +2,9 @@ package dev.attune.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.e2e.manual.Page;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.model.AttuneVersion;
 import java.io.IOException;
 import java.nio.file.Files;

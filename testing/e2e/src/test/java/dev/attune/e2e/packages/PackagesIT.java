@@ -2,8 +2,8 @@ package dev.attune.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.e2e.OnlyInLongRun;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import java.nio.file.Files;
@@ -29,12 +29,17 @@ final class PackagesIT {
     @TempDir
     private Path directory;
 
+    @Test
+    void archive_servesAValue() throws Exception {
+        packageOnAnotherMachine_servesAValue("archive.sh", "unpacked and used");
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "archive.sh, unpacked and used",
         "debian.sh, 'installed, used and removed'",
         "container.sh kubelet.sh kubernetes.sh, rolled through all pods",
     })
+    @OnlyInLongRun
     void packageOnAnotherMachine_servesAValue(String scripts, String end) throws Exception {
 
         List<String> command = new ArrayList<>(List.of(

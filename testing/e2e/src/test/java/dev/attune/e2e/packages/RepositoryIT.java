@@ -3,6 +3,7 @@ package dev.attune.e2e.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.testkit.TestServer;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Builds the SDK from a copy of the working tree, and uses it in a project that has it as its only dependency. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs("mvn")
+@OnlyInLongRun
 final class RepositoryIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String VERSION = "0.0.1";

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.RestClient;
@@ -83,6 +84,7 @@ final class RolloutIT {
 
     @Test
     @DisplayName("R1, R2, R4, R7, R9: whoever dies in whichever phase, the fleet ends with the one decided release")
+    @OnlyInLongRun
     void leaderKilledInEachPhase_theOutcomeIsThePromisedOne() throws Exception {
         // CAN_COMMIT, held open by an instance that takes its time.
         fleets.get(0).tell("hold prepare");
@@ -163,6 +165,7 @@ final class RolloutIT {
 
     @Test
     @DisplayName("R2, R9: an instance that dies prepared is lost, and the others never use the value")
+    @OnlyInLongRun
     void processKilledPrepared_abortsAndNobodyHasUsedTheValue() throws Exception {
         fleets.get(0).tell("hold prepare");
         long number = call("POST", ROLLOUTS, body(1, "", 8)).path("number").asLong();
@@ -185,6 +188,7 @@ final class RolloutIT {
 
     @Test
     @DisplayName("R7: a leader that dies while targets are written down is continued by the next one")
+    @OnlyInLongRun
     void leaderKilledInPending_theNextOneWritesTheTargetsDown() throws Exception {
         for (int value = 1; value <= ATTEMPTS; value++) {
             ServerProcess leader = cluster.leader();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.model.config.InstanceSpec;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SuppressWarnings("NullAway.Init")
+@OnlyInLongRun
 final class ProfileIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int INSTANCES = 3;

@@ -8,6 +8,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
@@ -72,6 +73,7 @@ final class PrometheusIT {
     }
 
     @Test
+    @OnlyInLongRun
     void queriesAndAlerts_guardRollouts_andTriggerPolicies(@TempDir Path directory) throws Exception {
         int port = Ports.free();
         ServerCluster cluster = ServerCluster.prepare(3, directory)

@@ -2,6 +2,7 @@ package dev.attune.simulator.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.run.SeedRunner;
 import dev.attune.simulator.run.SeedSummary;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A checker of rollouts that has not caught a bug proves nothing")
 @Tag("full")
+@OnlyInLongRun
 final class FleetMutantsTest {
     private static final int SEEDS_MAX = 2_000;
 

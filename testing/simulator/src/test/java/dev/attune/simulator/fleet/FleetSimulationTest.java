@@ -2,6 +2,7 @@ package dev.attune.simulator.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.simulator.run.SeedRunner;
 import dev.attune.simulator.run.SeedSummary;
 import dev.attune.simulator.world.SeedResult;
@@ -17,6 +18,7 @@ final class FleetSimulationTest {
     private static final int QUICK_SEEDS = 40;
 
     @Test
+    @OnlyInLongRun
     void a_thousand_seeds_break_no_rule_end_every_rollout_and_reach_every_marked_state() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
         new SeedRunner(FleetSimulation::run, 2, 3).run(1, SEEDS, summary);

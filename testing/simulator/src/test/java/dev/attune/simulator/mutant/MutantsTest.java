@@ -2,6 +2,7 @@ package dev.attune.simulator.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.simulator.run.SeedRunner;
 import dev.attune.simulator.run.SeedSummary;
 import dev.attune.simulator.world.SeedResult;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A simulator that has not caught a bug proves nothing")
 @Tag("full")
+@OnlyInLongRun
 final class MutantsTest {
     private static final int SEEDS_MAX = 2_000;
 

@@ -2,6 +2,7 @@ package dev.attune.simulator.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.simulator.fault.FaultKind;
 import dev.attune.simulator.run.SeedRunner;
 import dev.attune.simulator.run.SeedSummary;
@@ -17,6 +18,7 @@ final class SimulationTest {
     private static final int QUICK_SEEDS = 40;
 
     @Test
+    @OnlyInLongRun
     void a_thousand_seeds_break_no_invariant_and_reach_every_marked_state() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
         new SeedRunner(Simulation::run, 2, 3).run(1, SEEDS, summary);

@@ -1,4 +1,4 @@
-package dev.attune.e2e;
+package dev.attune.harness.junit;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -9,5 +9,8 @@ import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 /** Leaves a test out of {@code .ci/run}, unless that is given {@code --all}. Another test of the same kind must remain. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@DisabledIfEnvironmentVariable(named = "ATTUNE_SHORT_RUN", matches = "true", disabledReason = "needs .ci/run --all")
+@DisabledIfEnvironmentVariable(
+        named = RunScope.SHORT_RUN_VARIABLE,
+        matches = "true",
+        disabledReason = "needs .ci/run --all")
 public @interface OnlyInLongRun {}

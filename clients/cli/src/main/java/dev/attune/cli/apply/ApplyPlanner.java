@@ -122,16 +122,18 @@ public final class ApplyPlanner {
     public ApplyPlan plan(PruneRule prune, boolean release) throws IOException, InterruptedException {
         SourceState state = source.read();
         List<String> remarks = new ArrayList<>(imported.notes());
-        AppliedCommit commit = commits.check(state.commit(), remarks::add);
+        CommitOrder.Result commit = commits.check(state.commit(), remarks::add);
         compareAll(state, prune);
         List<SourceRollout> stopped = rollouts.values().stream()
                 .filter(each -> release && each.obsolete())
                 .toList();
         if (!stopped.isEmpty()) {
-            stop(stopped, commit);
+            stop(stopped, commit.newest());
             state = source.read();
             compareAll(state, prune);
         }
+        // An older commit does not show that the source was corrected, so its unchanged files stay protected.
+        if (commit.older()) adopt.clear();
         List<ApplyPlan.Step> steps = validate(release);
         remarks.addAll(notes);
         rollouts.values().forEach(each -> remarks.add(RolloutNotes.describe(each, false)));
@@ -145,7 +147,7 @@ public final class ApplyPlanner {
                 remarks.stream().distinct().toList(),
                 new SourceUpdate(adopt, forget, state.changes()),
                 List.copyOf(rollouts.values()),
-                commit);
+                commit.newest());
     }
 
     private void stop(List<SourceRollout> obsolete, @Nullable AppliedCommit commit) {

@@ -23,21 +23,29 @@ public record CommitOrder(
         SourceClient source, Optional<GitHistory> history, Map<String, String> environment, boolean allowOlder) {
     private static final int ID_LENGTH = 10;
 
-    /** Returns the commit to record; null if there is no new one. Fails with {@code FAILED_PRECONDITION} if it is older than the last. */
-    @Nullable AppliedCommit check(@Nullable AppliedCommit last, Consumer<String> notes) throws IOException {
+    /**
+     * The place of a commit in the history of its source.
+     *
+     * @param newest the commit to record; null if there is no new one
+     */
+    record Result(@Nullable AppliedCommit newest, boolean older) {}
+
+    /** Compares the commit with the last one. Fails with {@code FAILED_PRECONDITION} if it is older, unless that is allowed. */
+    Result check(@Nullable AppliedCommit last, Consumer<String> notes) throws IOException {
         if (history.isEmpty()
-                || (last != null && last.id().equals(history.get().head().id()))) return null;
+                || (last != null && last.id().equals(history.get().head().id()))) return new Result(null, false);
         try (CommitAncestry ancestry = new CommitAncestry(history.get())) {
             AppliedCommit commit = ancestry.describe(last);
-            if (last != null && ancestry.precedes(last) && !ancestry.isNewestOf(last.branch(), environment))
-                notes.accept("warning: " + requireOlderAllowed(commit, last));
-            return commit;
+            if (last == null || !ancestry.precedes(last) || ancestry.isNewestOf(last.branch(), environment))
+                return new Result(commit, false);
+            notes.accept("warning: " + requireOlderAllowed(commit, last));
+            return new Result(null, true);
         }
     }
 
     private String requireOlderAllowed(AppliedCommit commit, AppliedCommit last) {
         String finding = "commit " + commit.id().substring(0, ID_LENGTH) + " is older than commit "
-                + last.id().substring(0, ID_LENGTH) + ", which was applied last";
+                + last.id().substring(0, ID_LENGTH) + ", which was applied before";
         if (allowOlder) return finding + ".";
         if (!new LevelLookup(source::client).enables(CompatibilityLevel.Behavior.OLDER_COMMITS_REFUSED))
             return finding + ". From compatibility level 5, that needs --allow-older.";

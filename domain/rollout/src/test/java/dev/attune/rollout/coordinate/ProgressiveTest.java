@@ -132,6 +132,7 @@ final class ProgressiveTest {
         Scene scene = inSecondStage(NONE).judged(VerdictRecord.Judgement.FAILED);
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
         assertThat(scene.record().reason()).isEqualTo("judged: p99 3 times the baseline's");
+        assertThat(scene.cause).isEqualTo(StopCause.GUARD);
     }
 
     @Test
@@ -147,6 +148,7 @@ final class ProgressiveTest {
 
         assertThat(scene.record().paused()).isFalse();
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(scene.cause).isEqualTo(StopCause.INCONCLUSIVE);
         assertThat(scene.record().reason()).isEqualTo("no verdict on stage 2 in time");
     }
 

@@ -40,6 +40,8 @@ final class Scene {
     private @Nullable VerdictRecord verdict;
     List<PointerMove> pointers = List.of();
 
+    @Nullable StopCause cause;
+
     Scene(RolloutPlan plan, int fleet) {
         this(plan, fleet, Phase.PENDING);
     }
@@ -92,6 +94,7 @@ final class Scene {
             record = move.next();
             recordRevision = revision;
             pointers = move.pointers();
+            if (move.cause() != null) cause = move.cause();
         }
     }
 

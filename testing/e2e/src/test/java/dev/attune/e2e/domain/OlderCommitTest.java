@@ -36,6 +36,22 @@ final class OlderCommitTest extends SharedNodeFixture {
     }
 
     @Test
+    void olderCommit_isNoCorrectionOfAStoppedValue() throws Exception {
+        GitRepository local = GitRepository.create(directory.resolve("stopped"));
+        local.commit("author", FILE, "size: 1\n");
+        ok("apply stopped stopped");
+        local.commit("author", FILE, "size: 99\n");
+        ok("apply stopped stopped --strategy staged --stage 1:3600");
+        ok("rollout abort stopped 1");
+
+        local.run("author", "checkout", "HEAD~1");
+        ok("apply stopped stopped --allow-older");
+        local.run("author", "checkout", "main");
+
+        assertThat(exits(2, "apply stopped stopped")).contains("stopped value of size");
+    }
+
+    @Test
     void withoutAnOrigin_theLocalBranchDecides() throws Exception {
         GitRepository local = GitRepository.create(directory.resolve("local"));
         String url = "apply url " + local.path().toUri() + " --clone cache";

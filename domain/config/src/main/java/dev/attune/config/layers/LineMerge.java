@@ -127,6 +127,7 @@ final class LineMerge {
                     pending.add(indent(line, indents.getOrDefault(line.indent(), line.indent())));
                 continue;
             }
+            if (i < guest.size() && !isAnchor(i)) continue;
             int depth = Integer.MAX_VALUE;
             int place = next;
             for (Line each : pending) {
@@ -140,6 +141,12 @@ final class LineMerge {
             previous = next;
         }
         return additions;
+    }
+
+    /** A key that both have added may be anywhere in the host, and must not take its neighbors there. A new map does take its entries. */
+    private boolean isAnchor(int index) {
+        Line line = guest.get(index);
+        return guestInBase[index] != ABSENT || (line.key() == null && !line.isCommentOrBlank());
     }
 
     /** An entry stays in front of its next sibling, which may be a catch-all. Without one, it stays at the end of its map. */

@@ -23,6 +23,7 @@ final class KeyMergeTest {
             a.properties | a   | a=50;            | a=10;                 | a=50;                | a=50;
             a.properties | a   | a=1;b=1;         | b=1;                  | a=2;b=1;             | a=2;b=1;
             a.properties | a   | a=1;b=1;         | a=2;b=2;              | b=1;                 | b=2;
+            a.properties | n o | a=1;             | o=1;a=1;              | a=1;n=2;o=2;         | o=2;a=1;n=2;
             a.properties | c.t | c=on;            | c=off;                | c=on;c.t=5;          | c=off;c.t=5;
             a.properties | n   | a=1;             | a=1;# why;n=1;        | a=1;# why;n=2;       | a=1;# why;n=2;
             a.yaml       | a   | a: 1;b: 1;       | a: 1 # why;b: 1;      | a: 2;b: 1;           | a: 2 # why;b: 1;

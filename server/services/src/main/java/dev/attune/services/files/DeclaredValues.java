@@ -8,6 +8,7 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
@@ -112,6 +113,13 @@ public final class DeclaredValues {
             if (value.equals(declared)) return this;
             return new Entry(
                     declared, tuned.stream().filter(each -> !each.equals(value)).toList(), earlier, since);
+        }
+
+        /** Returns the entry after a release that may make it valid again. The releases in between had another declared value. */
+        Entry resume(String before, String after, long release) {
+            return tuned.contains(after) && !tuned.contains(before)
+                    ? new Entry(declared, tuned, earlier, release)
+                    : this;
         }
 
         /** Returns the entry after a whole file has declared the tuned value, or one that such a file had replaced. */
@@ -242,10 +250,12 @@ public final class DeclaredValues {
         if (found == null) return TxnAttachments.NOTHING;
         Map<String, Entry> stored = decode(found);
         Map<String, String> current = parseKeys(snapshot.file(), snapshot.readCurrentContent());
+        long release = snapshot.pointer().map(Pointer::latest).orElse(0L) + 1;
         Map<String, Entry> next = new TreeMap<>(stored);
         parseKeys(snapshot.file(), content)
                 .forEach((key, value) ->
-                        next.computeIfPresent(key, (same, entry) -> update.apply(key, entry, current.get(key), value)));
+                        next.computeIfPresent(key, (same, entry) -> update.apply(key, entry, current.get(key), value)
+                                .resume(current.getOrDefault(key, ""), value, release)));
         if (next.equals(stored)) return TxnAttachments.NOTHING;
         return new TxnAttachments(
                 List.of(Compare.modRevisionIs(found.key(), found.modRevision())),

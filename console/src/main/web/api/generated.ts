@@ -38,6 +38,11 @@ export interface components {
             revision: number;
             applications: string[];
         };
+        AppliedCommit: {
+            id: string;
+            branch: string;
+            ancestors: string[];
+        };
         AuditPage: {
             records: components["schemas"]["AuditPageEntry"][];
             /**
@@ -181,6 +186,8 @@ export interface components {
             digest?: string;
             /** @description True if it conflicts with a newer release; otherwise absent. */
             outdated?: boolean;
+            /** @description The author of the rollback that has undone it; otherwise absent. */
+            undoneBy?: string;
         };
         ChangeInfo: {
             id: string;
@@ -196,6 +203,8 @@ export interface components {
             digest?: string;
             /** @description True if it conflicts with a newer release; otherwise absent. */
             outdated?: boolean;
+            /** @description The author of the rollback that has undone it; otherwise absent. */
+            undoneBy?: string;
         };
         ChangeInfoEdit: {
             application: string;
@@ -251,6 +260,11 @@ export interface components {
             canary?: components["schemas"]["ChangeRequestCanary"];
             /** @description True if this is a rollback, which apply and promote must not undo. */
             rollback?: boolean;
+            /**
+             * Format: int64
+             * @description The release that a rollback returns to. The history marks the later writes as undone.
+             */
+            restores?: number;
         };
         ChannelListResponse: {
             channels: components["schemas"]["ChannelResponse"][];
@@ -865,6 +879,7 @@ export interface components {
             after?: string;
             problem?: string;
             warnings?: string[];
+            rollouts?: components["schemas"]["SourceRollout"][];
         };
         FileList: {
             /** Format: int64 */
@@ -976,6 +991,8 @@ export interface components {
             origin?: string;
             /** @description The keys with an emergency release that apply and promote do not undo. */
             emergencyKeys: string[];
+            /** @description The keys with a rollback that apply and promote do not undo. */
+            rollbackKeys?: string[];
         };
         FlagPreviewRequest: {
             /** @description The content of flags.json. */
@@ -1089,8 +1106,17 @@ export interface components {
              */
             moreKeys?: number;
         };
-        HistoryPageWrite: {
+        HistoryPageUndo: {
+            by: string;
+            time: string;
             /** Format: int64 */
+            revision: number;
+        };
+        HistoryPageWrite: {
+            /**
+             * Format: int64
+             * @description Identifies the write, as for an undo.
+             */
             revision: number;
             time: string;
             author: string;
@@ -1101,6 +1127,8 @@ export interface components {
              * @description The number of further files.
              */
             moreFiles?: number;
+            /** @description Present if the write was released, and a rollback has undone it since. */
+            undone?: components["schemas"]["HistoryPageUndo"];
             change?: string;
             approvers?: string[];
             /** @description Who released the change request, unless that was its author. */
@@ -1698,6 +1726,8 @@ export interface components {
             digest?: string;
             /** @description True if it conflicts with a newer release; otherwise absent. */
             outdated?: boolean;
+            /** @description The author of the rollback that has undone it; otherwise absent. */
+            undoneBy?: string;
         };
         OverviewResponseRejectedRelease: {
             environment: string;
@@ -1958,6 +1988,8 @@ export interface components {
             files: components["schemas"]["PromoteResponseFile"][];
             /** @description The earlier requests of this promotion that were closed. */
             withdrawn?: string[];
+            /** @description The running rollouts of earlier runs. A release stops the obsolete ones. */
+            earlierRollouts?: components["schemas"]["SourceRollout"][];
         };
         PromoteResponseFile: {
             application: string;
@@ -2063,12 +2095,21 @@ export interface components {
             gray: boolean;
             /** @description Whether the release ever became current. */
             outcome?: string;
-            /** @description The canary rule that serves this release. */
+            /** @description The canary rule that serves this release, or a merged copy of it. */
             rule?: string;
             /** @description True for an emergency release; otherwise absent. */
             emergency?: boolean;
             /** @description For the outcome aborted: refused or rolled-back, as in the history. Absent if unknown. */
             result?: string;
+            /**
+             * Format: int64
+             * @description For a copy of a canary rule's or a rollout's version: the release that was merged into it.
+             */
+            mergedWith?: number;
+            /** @description When such a copy became current. */
+            activated?: string;
+            /** @description True if another release stands for the same write; otherwise absent. */
+            hidden?: boolean;
             /** Format: int64 */
             release: number;
             kind: string;
@@ -2126,6 +2167,8 @@ export interface components {
             omitted: number;
             /** @description The other applications that import the file. */
             importers: string[];
+            /** @description The keys whose emergency values it undoes; absent for none. */
+            emergencies?: string[] | null;
         };
         RollbackPlanKept: {
             location: components["schemas"]["FileLocation"];
@@ -2362,10 +2405,23 @@ export interface components {
             files: components["schemas"]["DesiredFile"][];
             rollout?: components["schemas"]["StartRolloutRequest"];
         };
+        SourceRollout: {
+            /** Format: int64 */
+            number: number;
+            obsolete: boolean;
+        };
         SourceState: {
             files: components["schemas"]["ManagedPath"][];
             changes: string[];
-            emergencies?: string[] | null;
+            emergencies?: string[];
+            commit?: components["schemas"]["AppliedCommit"];
+        };
+        SourceStopRequest: {
+            /** Format: int64 */
+            rollout: number;
+        };
+        SourceStopResponse: {
+            ended: boolean;
         };
         SourceUpdate: {
             adopt: components["schemas"]["ManagedPath"][];
@@ -2706,6 +2762,30 @@ export interface components {
             delete?: components["schemas"]["TxnResponseDelete"];
             txn?: components["schemas"]["TxnResponseNested"];
         };
+        UndoPlan: {
+            /**
+             * Format: int64
+             * @description The revision of the write; absent if a change or a rollout was named.
+             */
+            write?: number;
+            author: string;
+            message: string;
+            files: components["schemas"]["RollbackPlanFile"][];
+            /**
+             * Format: int64
+             * @description Present if the write is still rolling out, so that the undo aborts it.
+             */
+            abortedRollout?: number;
+            /** @description Other rollouts of the same keys. The undo ends them, or is refused. */
+            endedRollouts: number[];
+            /** @description Why it takes an approval or an emergency; absent if it does not. */
+            restriction?: string;
+        };
+        UndoResponse: {
+            change?: components["schemas"]["ChangeInfo"];
+            /** Format: int64 */
+            abortedRollout?: number;
+        };
         UnreachableNode: {
             node: string;
             /**
@@ -2795,6 +2875,7 @@ export type AlertList = components['schemas']['AlertList'];
 export type AlertListEntry = components['schemas']['AlertListEntry'];
 export type AlertReceipt = components['schemas']['AlertReceipt'];
 export type ApplicationList = components['schemas']['ApplicationList'];
+export type AppliedCommit = components['schemas']['AppliedCommit'];
 export type AuditPage = components['schemas']['AuditPage'];
 export type AuditPageEntry = components['schemas']['AuditPageEntry'];
 export type AuditSettingsRequest = components['schemas']['AuditSettingsRequest'];
@@ -2909,6 +2990,7 @@ export type GroupRequest = components['schemas']['GroupRequest'];
 export type GuardReadiness = components['schemas']['GuardReadiness'];
 export type HistoryPage = components['schemas']['HistoryPage'];
 export type HistoryPageFile = components['schemas']['HistoryPageFile'];
+export type HistoryPageUndo = components['schemas']['HistoryPageUndo'];
 export type HistoryPageWrite = components['schemas']['HistoryPageWrite'];
 export type HistorySettingsRequest = components['schemas']['HistorySettingsRequest'];
 export type HistorySettingsResponse = components['schemas']['HistorySettingsResponse'];
@@ -3044,7 +3126,10 @@ export type SignalSettingsRequest = components['schemas']['SignalSettingsRequest
 export type SignalSettingsResponse = components['schemas']['SignalSettingsResponse'];
 export type SourceChange = components['schemas']['SourceChange'];
 export type SourceChangeRequest = components['schemas']['SourceChangeRequest'];
+export type SourceRollout = components['schemas']['SourceRollout'];
 export type SourceState = components['schemas']['SourceState'];
+export type SourceStopRequest = components['schemas']['SourceStopRequest'];
+export type SourceStopResponse = components['schemas']['SourceStopResponse'];
 export type SourceUpdate = components['schemas']['SourceUpdate'];
 export type StageAssessment = components['schemas']['StageAssessment'];
 export type StageAssessmentApplication = components['schemas']['StageAssessmentApplication'];
@@ -3079,6 +3164,8 @@ export type TxnResponseDelete = components['schemas']['TxnResponseDelete'];
 export type TxnResponseNested = components['schemas']['TxnResponseNested'];
 export type TxnResponsePut = components['schemas']['TxnResponsePut'];
 export type TxnResponseResult = components['schemas']['TxnResponseResult'];
+export type UndoPlan = components['schemas']['UndoPlan'];
+export type UndoResponse = components['schemas']['UndoResponse'];
 export type UnreachableNode = components['schemas']['UnreachableNode'];
 export type UnusedKeyList = components['schemas']['UnusedKeyList'];
 export type UnusedKeyListEntry = components['schemas']['UnusedKeyListEntry'];

@@ -46,7 +46,7 @@ export function FileTable({ files, counts = [] }: { files: ListedFile[]; counts?
             hasOverlays(row.file) ? (
               <OverlayDelivery file={row} />
             ) : (
-              <Delivery counts={counts.filter(({ file }) => file === row.file)} release={row.release} />
+              <Delivery file={row} counts={counts.filter(({ file }) => file === row.file)} release={row.release} />
             ),
         },
         {
@@ -66,6 +66,10 @@ export function FileTable({ files, counts = [] }: { files: ListedFile[]; counts?
 /** The counts of an application do not name the overlay, so each overlay requests its own. */
 function OverlayDelivery({ file }: { file: ListedFile }) {
   return (
-    <Delivery counts={useCounts(file.environment, file.application, file).value?.counts ?? []} release={file.release} />
+    <Delivery
+      file={file}
+      counts={useCounts(file.environment, file.application, file).value?.counts ?? []}
+      release={file.release}
+    />
   );
 }

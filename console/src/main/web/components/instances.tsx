@@ -1,4 +1,6 @@
 import { useLayoutEffect, useState } from "preact/hooks";
+import { filePath } from "../api/files";
+import type { OutcomeResponse } from "../api/generated";
 import { api } from "../api/http";
 import { fileLabel } from "../api/files";
 import { useLive, useRetained, type Live } from "../api/live";
@@ -40,9 +42,15 @@ export function sumInstances(counts: { instances: number }[]): number {
 }
 
 /** How many instances have applied the current release of a file, and how many rejected one. */
-export function Delivery({ counts, release }: { counts: InstanceCount[]; release: number }) {
+export function Delivery({ file, counts, release }: { file: Coordinate; counts: InstanceCount[]; release: number }) {
+  // Canaries get a write in copies with higher numbers, which the server counts for it.
+  const outcome = useLive<OutcomeResponse>(
+    counts.some((count) => count.release > release) ? `${filePath(file)}/outcome` : undefined,
+    { cluster: file.cluster, release },
+  ).value;
   const all = sumInstances(counts);
-  const applied = sumInstances(counts.filter((count) => count.release === release && count.state === "applied"));
+  const own = sumInstances(counts.filter((count) => count.release === release && count.state === "applied"));
+  const applied = Math.min(all, Math.max(own, outcome?.applied ?? 0));
   const rejected = sumInstances(counts.filter((count) => count.state === "rejected"));
   if (all === 0) return <span class="count">r{release}</span>;
   return (

@@ -1,5 +1,6 @@
 import type { KeyChange } from "../api/types";
 import { MASK, displayText, displayValue } from "../text/marks";
+import { Pill } from "../ui/status";
 import { Table } from "../ui/table";
 import { t } from "../i18n/words";
 
@@ -15,7 +16,7 @@ export function ValueChange({ before, after }: Omit<KeyChange, "key">) {
 }
 
 /** The changed keys, with their old and new values. */
-export function Values({ keys }: { keys: KeyChange[] }) {
+export function Values({ keys, emergencies }: { keys: KeyChange[]; emergencies?: string[] }) {
   if (keys.length === 0) return null;
   const describe = ({ before, after }: KeyChange) => {
     if (before === undefined) return t.keyAdded;
@@ -32,6 +33,7 @@ export function Values({ keys }: { keys: KeyChange[] }) {
             cell: ({ key, profile }) => (
               <>
                 <code>{key}</code> {profile && <span class="count">{profile}</span>}
+                {emergencies?.includes(key) && <Pill tone="warning" label={t.emergencyValue} />}
               </>
             ),
           },

@@ -546,8 +546,20 @@ export const en = {
     count > 1 ? `after ${count} releases, starting with ${first}` : `after ${first}`,
   suspectRelease: (file: string, release: number) => `r${release} of ${file}`,
   unreadableRelease: "a release of a file that you may not read",
-  rollbackEndsRollout: (rollout: number) =>
-    `Also ends rollout ${rollout}, which overlaps with this rollback. That may need an emergency release.`,
+  rollbackEndsRollout: (rollout: number) => `Also ends rollout ${rollout}, and rolls it back in all its files.`,
+  requestLeavesRollout: (rollout: number) =>
+    `A request for approval does not stop rollout ${rollout}. Abort it on its page.`,
+  onlyRolloutEnds: "The file stays as it is, but its rollout ends.",
+  rollbackUndoesEmergency: (keys: string) => `This undoes an emergency release of ${keys}.`,
+  emergencyValue: "Emergency value",
+  rollbackKeepsSecrets: "Keep all current secrets",
+  undoOnlyThis: "Undo only this",
+  undoHelp: "The keys of this write get their earlier values. Later changes of other keys stay.",
+  undoAborts: (rollout: number) => `This aborts rollout ${rollout}. Its instances return to the earlier values.`,
+  undone: "Undone",
+  undoneBy: (name: string) => `Undone by ${name}`,
+  rolledBackToast: "Rolled back",
+  abortingToast: "Aborting the rollout",
   rollbackLeavesImports: (files: string) =>
     `These imports have changed, and stay because you may not read them: ${files}`,
   secretNotSet: "Secret not set",

@@ -197,7 +197,7 @@ function UnusedKeyList({ env, app }: { env: string; app: string }) {
 async function restore(file: ListedFile): Promise<void> {
   const { releases } = await read<Releases>(`${filePath(file)}/releases`, { query: { cluster: file.cluster } });
   const last = releases.find(wasCurrent);
-  if (last) openDialog(<RollbackDialog moves={[{ file, from: 0, to: last.release }]} />);
+  if (last) openDialog(<RollbackDialog file={file} from={0} to={last.release} />);
   else go(at.file(file, { tab: "releases" }));
 }
 

@@ -2,9 +2,9 @@ import { useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../api/estate";
 import { NO_FILE, fileLabel, filePath, readVersion } from "../api/files";
 import { api, toProblem } from "../api/http";
-import { ONCE, mutate, useLive, useReading } from "../api/live";
+import { ONCE, useLive, useReading } from "../api/live";
 import { checkPermission, currentUser, type Verb } from "../api/rights";
-import type { Change, Coordinate, Level, Releases, Rollout } from "../api/types";
+import type { Coordinate, Level, Releases } from "../api/types";
 import { ContentDiff, ReleaseDiff } from "../components/difference";
 import { FreezeNotice } from "../components/environment";
 import { at, go } from "../components/here";
@@ -16,7 +16,7 @@ import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
 import { t } from "../i18n/words";
 import { EmergencyField } from "./emergency";
-import { closeOnFailure, releaseInEmergency, submitChange, toFileEdit, write } from "./submit";
+import { submitChange, toFileEdit, write } from "./submit";
 
 /** A step from the current release of a file to an earlier one. Release 0 means that the file does not exist. */
 export interface Move {
@@ -25,62 +25,36 @@ export interface Move {
   to: number;
 }
 
-interface Props {
-  moves: Move[];
-  /** The completed rollout that the moves reverse. */
-  rollout?: number;
-  /** The released change request that the moves reverse. */
-  change?: string;
-}
-
 /** How the server starts its refusal of a rollback to which approvals and freezes apply. */
 const GATED = /This rollback undoes /;
 
-/** Shows what a rollback, restore or deletion changes, and applies it to all files at once. */
-export function RollbackDialog({ moves, rollout, change }: Props) {
-  const first = moves[0]!;
-  const env = first.file.environment;
-  const files = moves.map((move) => move.file);
-  const deletes = !change && moves.some((move) => move.to === 0);
-  const single = rollout === undefined && !change;
+/** Shows what going back to a release, a restore or a deletion changes in one file, and does it. */
+export function RollbackDialog(move: Move) {
+  const { file, from, to } = move;
+  const env = file.environment;
+  const files = [file];
+  const deletes = to === 0;
   const [emergency, setEmergency] = useState(false);
   const [immediate, setImmediate] = useState(false);
   const [refused, setRefused] = useState(false);
   const level = useLive<Level>(api`cluster/level`, {}, ONCE).value?.level ?? 0;
-  const { goesFurther, overrules } = useHistory(first, level);
+  const { goesFurther, overrules } = useHistory(move, level);
   // Only undoing the last release passes approvals and freezes. The server has the last word.
-  const gated = deletes || overrules || (single && goesFurther) || refused;
+  const gated = deletes || overrules || goesFurther || refused;
   const approvals = countApprovals(useEnvironment(env), files);
   const needsApproval = approvals > 0 && gated && !emergency;
-  const title =
-    moves.length > 1 || change
-      ? t.rollBack
-      : deletes
-        ? t.deleteFile
-        : first.from === 0
-          ? t.restoreRelease(first.to)
-          : t.rollBackTo(first.to);
+  const title = deletes ? t.deleteFile : from === 0 ? t.restoreRelease(to) : t.rollBackTo(to);
 
   const submit = async (message: string): Promise<string> => {
-    // Only a change request can release several files as an emergency.
-    if (needsApproval || (emergency && !single)) {
-      const edits = moves.map(async ({ file, from, to }) => ({
-        ...toFileEdit(file, from, to > 0 ? await readVersion(file, to) : undefined),
-        rollback: (level >= 4 && (to > 0 || !single)) || undefined,
-      }));
-      const id = await submitChange(env, await Promise.all(edits), message || title);
-      return emergency ? closeOnFailure(env, id, releaseInEmergency(env, id, message)) : at.change(env, id);
+    if (needsApproval) {
+      const edit = {
+        ...toFileEdit(file, from, deletes ? undefined : await readVersion(file, to)),
+        rollback: (level >= 4 && !deletes) || undefined,
+        restores: (level >= 5 && to) || undefined,
+      };
+      return at.change(env, await submitChange(env, [edit], message || title));
     }
     const strategy = immediate ? "immediate" : undefined;
-    if (change) {
-      const path = api`envs/${env}/changes/${change}/rollback`;
-      return at.change(env, (await mutate<Change>("POST", path, { query: { message } })).id);
-    }
-    if (rollout) {
-      const path = api`envs/${env}/rollouts/${rollout}/rollback`;
-      return at.rollout(env, (await mutate<Rollout>("POST", path, { query: { message, strategy } })).number);
-    }
-    const { file, from, to } = first;
     const query = { cluster: file.cluster, message, strategy, emergency: emergency || undefined };
     if (deletes) await write("DELETE", filePath(file), { query, ifMatch: from });
     else await write("POST", `${filePath(file)}/rollback`, { query: { ...query, to }, ifMatch: from });
@@ -90,11 +64,7 @@ export function RollbackDialog({ moves, rollout, change }: Props) {
     if (GATED.test(toProblem(failure).message)) setRefused(true);
     throw failure;
   };
-  const verbs: Verb[] = needsApproval
-    ? ["edit"]
-    : deletes || (emergency && !single)
-      ? ["edit", "release"]
-      : ["rollback"];
+  const verbs: Verb[] = needsApproval ? ["edit"] : deletes ? ["edit", "release"] : ["rollback"];
   return (
     <FormDialog
       large
@@ -104,19 +74,17 @@ export function RollbackDialog({ moves, rollout, change }: Props) {
       blocked={checkPermission(files, ...verbs)}
       onSubmit={(values) => submit(values.text("note")).then(go, offerOtherRoutes)}
     >
-      {moves.slice(0, 10).map((move) => (
-        <SecretNotice {...move} />
-      ))}
-      <MoveCards moves={moves} />
+      <SecretNotice {...move} />
+      <MoveCard {...move} />
       <Field name="note" class="first" label={t.releaseNote} required={emergency} maxLength={500} />
       {needsApproval && !deletes && !refused && (
-        <Notice tone="active">{single && goesFurther ? t.oldRollbackHelp : t.overruleHelp}</Notice>
+        <Notice tone="active">{goesFurther ? t.oldRollbackHelp : t.overruleHelp}</Notice>
       )}
       {gated && <FreezeNotice env={env} />}
       {gated && (
         <EmergencyField files={files} needsApproval={approvals > 0} checked={emergency} onChange={setEmergency} />
       )}
-      {!needsApproval && !change && (single || !emergency) && (
+      {!needsApproval && (
         <details>
           <summary>{t.advanced}</summary>
           <Checkbox checked={immediate} onChange={() => setImmediate(!immediate)}>
@@ -133,7 +101,9 @@ function useHistory({ file, from, to }: Move, level: number): { goesFurther: boo
   const releases =
     useLive<Releases>(`${filePath(file)}/releases`, { cluster: file.cluster, limit: 50 }, ONCE).value?.releases ?? [];
   const [last, target] = [from, to].map((number) => releases.find(({ release }) => release === number));
-  const previous = releases.find(({ release, outcome = "released" }) => release !== from && outcome === "released");
+  const previous = releases.find(
+    ({ release, hidden, outcome = "released" }) => !hidden && release !== from && outcome === "released",
+  );
   const decider = last?.emergency || last?.kind === "ROLLBACK" ? last.author : undefined;
   return {
     // An earlier release with the same content counts as the previous one.
@@ -161,7 +131,7 @@ function SecretNotice({ file, from, to }: Move) {
   return changed ? <Notice tone="warning">{t.rollbackChangesSecret(fileLabel(file))}</Notice> : null;
 }
 
-/** The diffs of the files of a rollout or rollback. */
+/** The diffs of the files of a rollout. */
 export function MoveCards({ moves }: { moves: Move[] }) {
   const [shown, more] = usePortion(moves, 10);
   return (

@@ -19,6 +19,7 @@ interface FileEdit extends Omit<Coordinate, "environment">, ContentBody {
   release?: number;
   delete?: boolean;
   rollback?: boolean;
+  restores?: number;
 }
 
 export function toFileEdit({ application, cluster, file }: Coordinate, base: number, content?: Content): FileEdit {
@@ -90,10 +91,15 @@ export async function releaseChange(env: string, id: string, plan: Plan): Promis
 }
 
 /** Sends a write that the instances vote on, and reports its success with the server's warnings. */
-export async function write<T>(method: string, path: string, options: RequestOptions): Promise<T> {
+export async function write<T>(
+  method: string,
+  path: string,
+  options: RequestOptions,
+  success = t.released,
+): Promise<T> {
   let warning: string | undefined;
   const response = await mutate<T>(method, path, { ...options, onWarning: (text) => (warning = localize(text)) });
-  showToast(t.released, warning);
+  showToast(success, warning);
   return response;
 }
 
@@ -131,13 +137,13 @@ export async function submitDrafts(
 }
 
 /** Releases a change request past approvals and freezes, and returns its address. */
-export async function releaseInEmergency(env: string, id: string, message: string): Promise<string> {
+async function releaseInEmergency(env: string, id: string, message: string): Promise<string> {
   await write("POST", api`envs/${env}/changes/${id}/release`, { query: { emergency: true, message } });
   return at.change(env, id);
 }
 
 /** Closes a request that was made only for this release, if the release fails. The server keeps one that is being released. */
-export async function closeOnFailure(env: string, id: string, release: Promise<string>): Promise<string> {
+async function closeOnFailure(env: string, id: string, release: Promise<string>): Promise<string> {
   try {
     return await release;
   } catch (failure) {

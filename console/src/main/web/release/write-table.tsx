@@ -12,9 +12,12 @@ import { Time, clock, fully } from "../ui/time";
 import { localize } from "../i18n/server";
 import { t, translate } from "../i18n/words";
 import { RollbackToTimeDialog } from "./rollback-to-time";
+import { UndoDialog } from "./undo-dialog";
 
 /** Further changed keys are only counted. */
 const KEYS_MAX = 5;
+
+const UNDOABLE = ["release", "rollback", "delete", "canary-release"];
 
 const TONES: Record<string, Tone> = {
   released: "done",
@@ -45,7 +48,12 @@ export function WriteTable({ writes, app, mixed, withoutRollback }: Props) {
         empty={t.nothingThen}
         columns={[
           { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
-          { title: t.status, kind: "narrow", cell: ({ outcome }) => <WriteOutcomePill outcome={outcome} /> },
+          {
+            title: t.status,
+            kind: "narrow",
+            cell: ({ outcome, undone }) =>
+              undone ? <Pill tone="reverted" label={t.undone} /> : <WriteOutcomePill outcome={outcome} />,
+          },
           { title: t.details, kind: "text", cell: (write) => <WriteDetails write={write} mixed={mixed} /> },
           {
             title: t.author,
@@ -58,18 +66,36 @@ export function WriteTable({ writes, app, mixed, withoutRollback }: Props) {
               </>
             ),
           },
-          {
-            kind: "actions",
-            cell: ({ environment, time, since = time }) =>
-              !withoutRollback && (
-                <Button
-                  label={t.rollBackToBefore}
-                  blocked={checkPermission({ environment, application: app }, "rollback")}
-                  onClick={() => openDialog(<RollbackToTimeDialog env={environment} app={app} time={since} />)}
-                />
-              ),
-          },
+          { kind: "actions", cell: (write) => !withoutRollback && <WriteActions write={write} app={app} /> },
         ]}
+      />
+    </div>
+  );
+}
+
+function WriteActions({ write, app }: { write: Write; app?: string }) {
+  const { environment, revision, outcome, undone, files, time, since = time } = write;
+  const undoable =
+    revision > 0 &&
+    !undone &&
+    (outcome === "released" || outcome === "in-progress") &&
+    files.some(({ action }) => UNDOABLE.includes(action));
+  return (
+    <div class="write-actions">
+      {undoable && (
+        <Button
+          label={t.undoOnlyThis}
+          blocked={checkPermission(
+            files.map((file) => locate(environment, file)),
+            "rollback",
+          )}
+          onClick={() => openDialog(<UndoDialog env={environment} target={{ write: revision }} />)}
+        />
+      )}
+      <Button
+        label={t.rollBackToBefore}
+        blocked={checkPermission({ environment, application: app }, "rollback")}
+        onClick={() => openDialog(<RollbackToTimeDialog env={environment} app={app} time={since} />)}
       />
     </div>
   );
@@ -100,6 +126,11 @@ function WriteDetails({ write, mixed }: { write: Write; mixed?: boolean }) {
       ))}
       {moreFiles && <small class="block">{t.andMore(moreFiles)}</small>}
       {reason && <small class="block">{localize(reason)}</small>}
+      {write.undone && (
+        <small class="block">
+          {t.undoneBy(write.undone.by)}, <Time at={write.undone.time} />
+        </small>
+      )}
       <small class="origin">
         {steps && since && <span>{t.repeated(steps, clock(new Date(since)))}</span>}
         {importers && <span>{t.importedBy(importers.join(", "))}</span>}

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
-import { filePath, locate, readVersion } from "../../api/files";
-import { api, invalidInput, read, type Query } from "../../api/http";
+import { locate, readVersion } from "../../api/files";
+import { api, invalidInput, type Query } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate, EnvironmentSettings } from "../../api/types";
@@ -17,7 +17,7 @@ import { t } from "../../i18n/words";
 import { editedContent } from "./edits";
 import { PlanSummary } from "../../release/plan-summary";
 import { countApprovals, useEnvironment } from "../../api/estate";
-import { RollbackDialog, type Move } from "../../release/rollback-dialog";
+import { UndoDialog } from "../../release/undo-dialog";
 
 interface Props {
   env: string;
@@ -68,10 +68,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       effect: t.closeRequestEffect,
       run: (message) => step("close", { message }),
     });
-  const rollBack = async () =>
-    openDialog(
-      <RollbackDialog change={id} moves={await Promise.all(change.edits.map((edit) => reverse(env, edit)))} />,
-    );
+  const rollBack = () => openDialog(<UndoDialog env={env} target={{ change: id }} />);
   const cancelSchedule = () =>
     confirmAction({ action: t.cancelSchedule, effect: t.cancelScheduleEffect, run: () => step("schedule") });
   const releaseInEmergency = () =>
@@ -135,7 +132,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
           onClick={release}
         />
       )}
-      {state === "RELEASED" && (
+      {state === "RELEASED" && !change.undoneBy && (
         <Button kind="danger" label={t.rollBack} blocked={checkPermission(files, "rollback")} onClick={rollBack} />
       )}
       {state === "REJECTED" && (
@@ -147,14 +144,6 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       )}
     </>
   );
-}
-
-/** Returns the move that undoes a released edit. An edit that was merged has replaced a newer release than its base. */
-async function reverse(env: string, edit: Change["edits"][number]): Promise<Move> {
-  const [file, from] = [locate(env, edit), edit.release ?? 0];
-  if (edit.base === 0 || from <= edit.base + 1) return { file, from, to: edit.base };
-  const query = { cluster: file.cluster, to: from, context: 0, keysUpToLines: 0 };
-  return { file, from, to: (await read<{ from: number }>(`${filePath(file)}/diff`, { query })).from };
 }
 
 async function openInEditor(env: string, { id, edits }: Change): Promise<void> {

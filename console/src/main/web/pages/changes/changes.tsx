@@ -28,7 +28,8 @@ export function wasRolledBack({ state, note = "" }: Pick<Change, "state" | "note
   return state === "APPROVED" && /^[^:]*rolled back/.test(note);
 }
 
-export function changeStatus({ state, due, note, outdated }: Change): Status {
+export function changeStatus({ state, due, note, outdated, undoneBy }: Change): Status {
+  if (undoneBy) return { tone: "reverted", label: t.undone };
   if (wasRolledBack({ state, note })) return { tone: "reverted", label: t.writeOutcomes["rolled-back"] };
   if (outdated) return { tone: "warning", label: t.outdated };
   // The note of an approved request says why its release has failed.

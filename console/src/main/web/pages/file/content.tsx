@@ -169,7 +169,7 @@ function RestoreNotice({ file }: { file: Coordinate }) {
         <Button
           label={t.restore}
           blocked={checkPermission(file, "rollback")}
-          onClick={() => openDialog(<RollbackDialog moves={[{ file, from: 0, to: last.release }]} />)}
+          onClick={() => openDialog(<RollbackDialog file={file} from={0} to={last.release} />)}
         />
       }
     >

@@ -56,7 +56,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
       status={
         current.value &&
         (release ? (
-          <Delivery counts={instances?.counts ?? []} release={release} />
+          <Delivery file={file} counts={instances?.counts ?? []} release={release} />
         ) : (
           <Pill tone="idle" label={t.notReleased} />
         ))
@@ -139,7 +139,7 @@ function FileActions({ file, current }: { file: Coordinate; current: Version }) 
           label={t.deleteFile}
           disabled={absent}
           blocked={checkPermission(file, "edit")}
-          onClick={() => openDialog(<RollbackDialog moves={[{ file, from: current.release, to: 0 }]} />)}
+          onClick={() => openDialog(<RollbackDialog file={file} from={current.release} to={0} />)}
         />
       </Menu>
     </>

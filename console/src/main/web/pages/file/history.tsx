@@ -29,15 +29,14 @@ export function wasCurrent({ outcome = "released" }: ListedRelease): boolean {
 export function FileHistory({ file, query }: { file: Coordinate; query: URLSearchParams }) {
   const [before, setBefore] = useState<number>();
   const history = useLive<Releases>(`${filePath(file)}/releases`, { cluster: file.cluster, limit: PAGE, before });
+  const releases = history.value?.releases.filter(({ hidden }) => !hidden) ?? [];
   const to = Number(query.get("to"));
   return (
     <>
-      {to > 0 && (
-        <Comparison file={file} from={Number(query.get("from"))} to={to} releases={history.value?.releases ?? []} />
-      )}
+      {to > 0 && <Comparison file={file} from={Number(query.get("from"))} to={to} releases={releases} />}
       <Card>
         <Shown of={history}>
-          {({ releases, current, before: older }) => (
+          {({ current, before: older }) => (
             <>
               <Table
                 dense
@@ -68,9 +67,9 @@ export function FileHistory({ file, query }: { file: Coordinate; query: URLSearc
                   {
                     title: t.author,
                     kind: "soft",
-                    cell: ({ author, time }) => (
+                    cell: ({ author, time, activated }) => (
                       <>
-                        {author}, <Time at={time} />
+                        {author}, <Time at={activated ?? time} />
                       </>
                     ),
                   },
@@ -115,7 +114,7 @@ function ReleaseActions({ file, row, current }: { file: Coordinate; row: ListedR
         <Button
           label={current ? t.rollBack : t.restore}
           blocked={checkPermission(file, "rollback")}
-          onClick={() => openDialog(<RollbackDialog moves={[{ file, from: current, to: row.release }]} />)}
+          onClick={() => openDialog(<RollbackDialog file={file} from={current} to={row.release} />)}
         />
       )}
       <Button label={t.view} onClick={view} />

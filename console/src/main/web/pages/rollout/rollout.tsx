@@ -8,7 +8,8 @@ import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
 import { RolloutTable, rolloutStatus } from "../../components/rollouts";
 import { openDrafts } from "../../components/drafts";
-import { MoveCards, RollbackDialog, type Move } from "../../release/rollback-dialog";
+import { MoveCards, type Move } from "../../release/rollback-dialog";
+import { UndoDialog } from "../../release/undo-dialog";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { confirmAction, openDialog } from "../../ui/dialog";
@@ -98,14 +99,7 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
         kind="danger"
         label={moves.length === 1 && moves[0]!.from === 0 ? t.deleteFile : t.rollBack}
         blocked={checkPermission(files, moves.some(({ from }) => from === 0) ? "edit" : "rollback")}
-        onClick={() =>
-          openDialog(
-            <RollbackDialog
-              rollout={rollout.number}
-              moves={moves.map(({ file, from, to }) => ({ file, from: to, to: from }))}
-            />,
-          )
-        }
+        onClick={() => openDialog(<UndoDialog env={rollout.environment} target={{ rollout: rollout.number }} />)}
       />
     );
   if (ended) {

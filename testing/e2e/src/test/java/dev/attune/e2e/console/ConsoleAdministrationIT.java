@@ -254,10 +254,10 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.turnTo(change);
         browser.sees("Not required");
         browser.click("Roll back");
-        browser.sees("so it needs approval");
+        browser.sees("needs an approval or an emergency release");
         browser.click("Emergency release");
-        browser.fill("Release note", "The fix made it worse");
-        browser.confirm("Emergency release");
+        browser.fill("Reason", "The fix made it worse");
+        browser.confirm("Roll back");
 
         for (String file : List.of("a.yaml", "b.yaml")) awaitContent("envs/urgent/apps/shop/files/" + file, "v: 1\n");
     }

@@ -1,0 +1,55 @@
+import type { UndoPlan, UndoResponse } from "../api/generated";
+import { api } from "../api/http";
+import { ONCE, mutate, useLive } from "../api/live";
+import type { Change, Rollout } from "../api/types";
+import { at } from "../components/here";
+import { t } from "../i18n/words";
+import { RollbackPlanDialog, type ReleaseOptions } from "./rollback-plan";
+import { write } from "./submit";
+
+interface Props {
+  env: string;
+  target: { write: number } | { change: string } | { rollout: number };
+}
+
+/** Shows what undoing one write would change, and does it. */
+export function UndoDialog({ env, target }: Props) {
+  const path = api`envs/${env}/undo`;
+  const plan = useLive<UndoPlan>(path, target, ONCE);
+  const { abortedRollout, files = [] } = plan.value ?? {};
+  const title = "write" in target ? t.undoOnlyThis : t.rollBack;
+
+  const release = async (options: ReleaseOptions) => {
+    const deletes = files.some(({ to }) => to === 0);
+    // This route restarts instances as the rollout did.
+    if ("rollout" in target && !options.emergency && !deletes) {
+      const own = api`envs/${env}/rollouts/${target.rollout}/rollback`;
+      return at.rollout(env, (await mutate<Rollout>("POST", own, { query: { ...options } })).number);
+    }
+    // This route deletes the files that the change created, with only the permission to roll back.
+    if ("change" in target && !options.emergency && !options.strategy) {
+      const own = api`envs/${env}/changes/${target.change}/rollback`;
+      return at.change(env, (await write<Change>("POST", own, { query: { ...options } }, t.rolledBackToast)).id);
+    }
+    const done = await write<UndoResponse>(
+      "POST",
+      path,
+      { query: { ...target, ...options } },
+      abortedRollout ? t.abortingToast : t.rolledBackToast,
+    );
+    if (done.abortedRollout) return at.rollout(env, done.abortedRollout);
+    return "write" in target ? undefined : at.change(env, done.change!.id);
+  };
+  return (
+    <RollbackPlanDialog
+      env={env}
+      plan={plan}
+      title={`${title} · ${env}`}
+      action={abortedRollout ? t.abort : title}
+      submit={(message) => mutate("POST", `${path}/submit`, { query: { ...target, message } })}
+      release={release}
+    >
+      <p>{abortedRollout ? t.undoAborts(abortedRollout) : t.undoHelp}</p>
+    </RollbackPlanDialog>
+  );
+}

@@ -19,11 +19,6 @@ public record MergedCopy(
         boolean followsParent,
         FilePlanner.Content content,
         TxnAttachments checked) {
-    /** Returns the release that a copy was merged with; 0 if this is no copy. */
-    public static long findWrite(StoredRelease stored) {
-        return stored.mergedWith();
-    }
-
     /** Returns whether the copy differs from its source in its parent, its content or its stored keys. */
     public boolean isNeeded() {
         return followsParent

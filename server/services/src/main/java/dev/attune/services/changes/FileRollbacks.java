@@ -37,6 +37,10 @@ final class FileRollbacks {
     private @Nullable Map<Long, Long> activations;
 
     record Rollback(long revision, String author, long timeMillis, RollbackRecord.Entry edit) {
+        boolean precedes(long release) {
+            return Math.max(edit.before(), edit.after()) < release;
+        }
+
         /** Returns whether it was made after the write between these releases. */
         boolean follows(long before, long after) {
             return edit.after() == 0 ? after > 0 && after <= edit.before() : Math.max(before, after) < edit.after();
@@ -56,7 +60,7 @@ final class FileRollbacks {
 
     /** Returns the earliest rollback that has undone the write between these releases, and is not undone itself. */
     Optional<Rollback> findUndoing(long before, long after) {
-        while (!unexamined.isEmpty()) {
+        while (!unexamined.isEmpty() && !unexamined.getFirst().precedes(Math.max(before, after))) {
             Rollback next = unexamined.removeFirst();
             if (findStanding(next.edit.before(), next.edit.after()).isEmpty()) standing.addFirst(next);
         }
@@ -99,11 +103,13 @@ final class FileRollbacks {
         Optional<StoredRelease> write = read(after);
         Optional<StoredRelease> result = read(rollback.edit.after());
         if (write.isEmpty() || result.isEmpty()) return false;
-        if (write.get().release().sha256().equals(result.get().release().sha256())) return true;
+        String restored = result.get().release().sha256();
+        if (write.get().release().sha256().equals(restored)) return true;
+        Optional<StoredRelease> earlier = read(before);
+        if (earlier.isPresent() && earlier.get().release().sha256().equals(restored)) return false;
 
         Map<String, String> values = parse(result.get());
-        List<KeyDiff.Entry> written =
-                KeyDiff.between(read(before).map(this::parse).orElse(Map.of()), parse(write.get()));
+        List<KeyDiff.Entry> written = KeyDiff.between(earlier.map(this::parse).orElse(Map.of()), parse(write.get()));
         List<KeyDiff.Entry> kept = written.stream()
                 .filter(each -> Objects.equals(each.after(), values.get(each.key())))
                 .toList();

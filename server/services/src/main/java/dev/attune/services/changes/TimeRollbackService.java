@@ -5,17 +5,12 @@ import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
 import dev.attune.api.changes.RollbackPlan;
 import dev.attune.config.change.Change;
-import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.FreeText;
-import dev.attune.model.config.Release;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.files.FileRequests;
 import dev.attune.services.imports.UnreadableImports;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
@@ -29,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the files of an environment or application back as they were at a time, in one change. Thread-safe; blocks. */
@@ -64,11 +58,8 @@ public final class TimeRollbackService {
         ReleaseMetadata metadata = toMetadata(caller, scope, "", false);
         return transactions.run(view -> {
             var planned = new TimeRollbackPlanner(store, pipeline, view, caller, scope, metadata).plan();
-            // The errors of a plan can reveal contents, so only those who could write it get them.
-            List<FileEdit> permitted = planned.edits().keySet().stream()
-                    .filter(edit -> Stream.of(listVerbs(edit))
-                            .allMatch(verb -> caller.rights().allows(verb, edit.file())))
-                    .toList();
+            List<FileEdit> permitted =
+                    RollbackRules.selectPermitted(caller, planned.edits().keySet());
             Set<Long> ended = pipeline.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
             return new RollbackPlan(
                     ApiValues.time(scope.timeMillis()),
@@ -81,20 +72,8 @@ public final class TimeRollbackService {
                             view, caller.rights(), scope.environment(), scope.application(), scope.timeMillis()),
                     List.copyOf(ended),
                     planned.diff().digest(),
-                    findRestriction(view, permitted, metadata));
+                    RollbackRules.findRestriction(pipeline, view, new Batch(permitted, metadata, Clearance.ROLLOUT)));
         });
-    }
-
-    private @Nullable String findRestriction(StoreView view, List<FileEdit> edits, ReleaseMetadata metadata) {
-        try {
-            pipeline.requireAdmitted(view, new Batch(edits, metadata, Clearance.ROLLOUT));
-            return null;
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
-            // Fails again if an approval would not help.
-            pipeline.requireAdmitted(view, new Batch(edits, metadata, Clearance.FULL));
-            return e.getMessage();
-        }
     }
 
     /** Releases the rollback. Fails with {@code CONFLICT} if it is not the reviewed one any more. */
@@ -105,27 +84,9 @@ public final class TimeRollbackService {
             ReleaseMetadata metadata = toMetadata(caller, scope, options.message, options.emergency);
             List<FileEdit> edits = List.copyOf(
                     planReviewed(view, caller, scope, metadata, options.digest).keySet());
-            for (FileEdit each : edits) {
-                requirePermission(caller, each.file(), listVerbs(each));
-                if (options.emergency) requirePermission(caller, each.file(), Verb.EMERGENCY);
-            }
+            RollbackRules.requirePermissions(caller, edits, options.emergency);
             return rollback.release(view, new Batch(edits, metadata, Clearance.ROLLOUT), options.strategy, id, null);
         });
-    }
-
-    private static Verb[] listVerbs(FileEdit edit) {
-        return edit instanceof FileEdit.Delete
-                ? new Verb[] {Verb.ROLLBACK, Verb.EDIT, Verb.RELEASE}
-                : new Verb[] {Verb.ROLLBACK};
-    }
-
-    /** Names the file, which the caller may read and has not named. */
-    private static void requirePermission(Principal caller, Coordinate file, Verb... verbs) {
-        try {
-            caller.require(file, verbs);
-        } catch (AttuneException e) {
-            throw new AttuneException(e.code(), file + ": " + e.getMessage(), e);
-        }
     }
 
     /** Submits the rollback as a change request. */
@@ -161,12 +122,7 @@ public final class TimeRollbackService {
     }
 
     private ReleaseMetadata toMetadata(Principal caller, RollbackScope scope, String message, boolean emergency) {
-        if (message.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
-        String reason = message.isEmpty() && !emergency
-                ? "Roll back to " + Instant.ofEpochSecond(scope.timeMillis() / 1000)
-                : FreeText.requireNoSecret("message", message);
-        return new ReleaseMetadata(caller.name(), reason, audit.millis(), ReleaseMetadata.ANY_BASE)
-                .asRollback()
-                .withExemptions(emergency ? Set.of(Exemption.EMERGENCY) : Set.of());
+        String fallback = "Roll back to " + Instant.ofEpochSecond(scope.timeMillis() / 1000);
+        return RollbackRules.toMetadata(caller, message, fallback, emergency, audit.millis());
     }
 }

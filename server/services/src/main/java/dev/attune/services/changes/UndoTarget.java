@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 public record UndoTarget(
         String name, @Nullable Long revision, String author, String message, List<FileMove> moves, long rollout) {
     public UndoTarget {
-        moves = moves.stream().filter(each -> each.before() != each.after()).toList();
+        List<FileMove> changed =
+                moves.stream().filter(each -> each.before() != each.after()).toList();
+        // The undo of a change that changed nothing succeeds, and changes nothing.
+        moves = changed.isEmpty() ? List.copyOf(moves) : changed;
     }
 
     /** Fails with {@code FAILED_PRECONDITION} unless the change was released to all instances. */
@@ -47,12 +50,15 @@ public record UndoTarget(
         return new UndoTarget("change " + change.id(), null, change.author(), change.message(), moves, 0);
     }
 
-    /** Fails with {@code FAILED_PRECONDITION} if the rollout has failed. */
+    /** Fails with {@code FAILED_PRECONDITION} if the rollout has failed, or only restarts. */
     public static UndoTarget of(RolloutRecord rollout) {
         boolean ended = rollout.phase().isEnd();
         if (ended && rollout.phase() != Phase.COMMITTED)
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");
         RolloutPlan plan = rollout.plan();
+        if (plan.onlyRestarts())
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
+
         return new UndoTarget(
                 "rollout " + rollout.number(),
                 null,
@@ -62,9 +68,7 @@ public record UndoTarget(
                 ended ? 0 : rollout.number());
     }
 
-    /** Returns the reverse edits. Fails with {@code FAILED_PRECONDITION} if there are none. */
-    public List<FileEdit> toEdits() {
-        if (moves.isEmpty()) throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "There is nothing to roll back.");
+    List<FileEdit> toEdits() {
         return moves.stream()
                 .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
                 .toList();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.model.config.InstanceSpec;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -112,6 +113,16 @@ final class WriteHistoryTest extends VotingFixture {
         put(file, "size=1\n");
 
         assertThat(history("/orders")).containsSubsequence("size: 3 -> 4", "imported by orders");
+    }
+
+    @Test
+    void writeThatReachesImporters_printsTheSameTotalAsTheHistory() {
+        String shared = importSharedFile();
+        connect("i1", new Pool());
+        clients.get(0).config(InstanceSpec.of("c1", environment, "common")).participate(new Pool());
+
+        assertThat(ok("set " + shared + " size 4")).contains("applied on 2 of 2 instances");
+        assertThat(history("")).contains("applied on 2 of 2 instances");
     }
 
     @Test

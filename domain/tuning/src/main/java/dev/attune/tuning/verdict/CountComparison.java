@@ -27,6 +27,7 @@ public final class CountComparison {
     private static final double EXPOSURE_PER_STRAY_EVENT = 250;
 
     private static final double STRAY_EVENTS_MAX = 3;
+    private static final double STRAY_SHARE_MAX = 0.01;
 
     private final GuardEvidence.Counts evidence;
     private final CountSeries canary;
@@ -83,7 +84,8 @@ public final class CountComparison {
             return report(Verdict.REGRESSION, "more often than the margin allows", test, List.of());
         if (!evidence.covered() || canary.countKnown() == 0)
             return report(Verdict.INCONCLUSIVE, "there is not enough data", test, List.of());
-        if (!hasBaseline && before.exposure() == 0 && canary.sum().events() > 0) return reportWithoutReference(test);
+        if (reference.exposure() == 0 && shared.isEmpty() && canary.sum().events() > 0)
+            return reportWithoutReference(test);
         if (isMostlyOutage())
             return before.exposure() > 0 && !isBeyondMargin(canary.sum(), before)
                     ? report(Verdict.OK, "within the margin", test, List.of())
@@ -148,7 +150,8 @@ public final class CountComparison {
         double stray = Math.min(STRAY_EVENTS_MAX, 1 + own.exposure() / EXPOSURE_PER_STRAY_EVENT);
         // The error of a small reference is scaled up with it.
         double scale = Math.max(1, own.exposure() / other.exposure());
-        return own.events() - allowed > Math.max(stray * scale, StrictMath.sqrt(allowed * scale));
+        stray = Math.max(stray, Math.min(stray * scale, STRAY_SHARE_MAX * own.exposure()));
+        return own.events() - allowed > Math.max(stray, StrictMath.sqrt(allowed * scale));
     }
 
     private String describePass() {

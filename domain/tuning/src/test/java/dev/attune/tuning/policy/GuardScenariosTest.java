@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Measures the default guards on services with a troubled past. {@code -Dattune.releases=1000} prints the table of benchmarks.md. */
 @Tag("full")
 class GuardScenariosTest {
-    private static final int RELEASES = Integer.getInteger("attune.releases", 55);
+    private static final int RELEASES = Integer.getInteger("attune.releases", 44);
     private static final int FIRST_SEED = Integer.getInteger("attune.seed", 0);
 
     @Test

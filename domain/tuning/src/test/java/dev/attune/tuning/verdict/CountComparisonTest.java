@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code 3x20} stands for three steps in each of which 20 of 100 requests fail. Both groups have the same past. */
 class CountComparisonTest {
@@ -47,6 +48,14 @@ class CountComparisonTest {
                 .isEqualTo(Verdict.REGRESSION);
     }
 
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.1})
+    void baselineWithHardlyAnyRequests_doesNotPassFailingCanaries(double requests) {
+        CountSeries idle = new CountSeries(Collections.nCopies(18, new Count(0, requests)));
+
+        assertThat(evaluate("30x0", "18x30", idle, 0).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    }
+
     @Test
     void pass_showsBothGroups() {
         assertThat(evaluate("30x2", "10x1", "10x2", 0).reason())
@@ -64,11 +73,15 @@ class CountComparisonTest {
     }
 
     private static GuardVerdict evaluate(String past, String canary, String baseline, double earlier) {
+        return evaluate(past, canary, parse(baseline), earlier);
+    }
+
+    private static GuardVerdict evaluate(String past, String canary, CountSeries baseline, double earlier) {
         return new CountComparison(new GuardEvidence.Counts(
                         Guard.critical("errors", Guard.Worse.UP, 0.5),
                         true,
                         new GuardEvidence.GroupCounts(parse(past), parse(canary)),
-                        new GuardEvidence.GroupCounts(parse(past), parse(baseline)),
+                        new GuardEvidence.GroupCounts(parse(past), baseline),
                         1,
                         earlier))
                 .evaluate(0.01);

@@ -60,11 +60,14 @@ final class ChangeVerifier {
         return new Judgement(OutcomeEntry.What.KEPT, summary.toString(), known);
     }
 
-    /** Returns whether a guard has data, and neither passes nor fails yet. */
+    /** Returns whether a critical guard is beyond its margin, without proof so far. */
     private static boolean looksWorse(TuningPolicy spec, GuardVerdict verdict) {
         return verdict.verdict() == Verdict.INCONCLUSIVE
-                && !Double.isNaN(verdict.change())
-                && isEnforced(spec, verdict);
+                && spec.guards().stream()
+                        .map(GuardSpec::guard)
+                        .anyMatch(guard -> guard.name().equals(verdict.guard())
+                                && guard.critical()
+                                && guard.worse().sign() * verdict.change() > guard.margin());
     }
 
     private static boolean isEnforced(TuningPolicy spec, GuardVerdict verdict) {

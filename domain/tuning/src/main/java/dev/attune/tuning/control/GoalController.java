@@ -151,7 +151,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         TreeMap<String, Double> evidence = new TreeMap<>(model.checked());
         evidence.put("metric", seen.metric());
         evidence.put("goal", goal.value());
-        if (model.hasSetPoint()) evidence.put("aim", aim());
+        if (model.hasSetPoint()) evidence.put(GoalStep.AIM, aim());
         if (!Double.isNaN(seen.throughput())) evidence.put(GoalStep.THROUGHPUT, seen.throughput());
         if (!Double.isNaN(seen.usage())) evidence.put(PROXY, seen.usage());
         evidence.put(GoalStep.DECLARED, seen.declared());

@@ -39,6 +39,12 @@ public record GoalStep(Proposal proposal, Bytes state, boolean restores, String 
     /** The evidence that says for how long the goal has been missed. Decisions of version 26f2b12 lack it. */
     public static final String MISSED_SECONDS = "missedSeconds";
 
+    /** The evidence with the value of the metric at which a set point aims. */
+    public static final String AIM = "aim";
+
+    /** Why a pool does not grow while its throughput is zero. Version ecddaee0 and earlier tried a step. */
+    public static final String NO_WORK = "no work completes";
+
     /** The evidence that is 1 if the proposal undoes moves that did not help. */
     public static final String UNDOES = "undoes";
 

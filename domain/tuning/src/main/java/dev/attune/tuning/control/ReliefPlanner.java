@@ -77,6 +77,8 @@ final class ReliefPlanner {
     private Choice step() {
         if (model.relief() > 0 && (!seen.binding() || seen.usage() < USAGE_BINDING * current))
             return giveUp("the key is not the bottleneck");
+        // More connections or threads would only block as well, and stay blocked after the step is undone.
+        if (model.measuresWork() && model.completesNothing()) return Choice.lost(GoalStep.NO_WORK);
         if (move(1) == current)
             return giveUp(
                     current >= seen.ceiling() ? "the total over all instances is reached" : "the key is at its bound");
@@ -92,7 +94,7 @@ final class ReliefPlanner {
         if (isBeyond(home, current)) return home;
         if (Double.isNaN(relief.useless)) return move(chooseFactor());
         double gap = relief.useless / current;
-        if (!model.measuresWork() || seen.throughput() == 0 || !(gap > GAP_MIN)) return current;
+        if (!model.measuresWork() || !(gap > GAP_MIN)) return current;
         double to = move(StrictMath.sqrt(Math.min(gap, FACTOR_MAX)));
         return to == relief.useless ? current : to;
     }

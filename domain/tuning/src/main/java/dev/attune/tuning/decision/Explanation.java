@@ -104,16 +104,21 @@ public final class Explanation {
         if (!query.isEmpty())
             text.append(" for ").append(query.replace("{}", "").replace(".0s)", "s)"));
         text.append(", goal ").append(side).append(number(goal.value())).append(unit);
-        if (evidence.containsKey(GoalStep.PREDICTED))
+        if (isPredictable(evidence) && evidence.containsKey(GoalStep.PREDICTED))
             text.append("; predicts ")
                     .append(number(evidence.get(GoalStep.PREDICTED)))
                     .append(unit);
         Double from = evidence.get(GoalStep.CHECKED_FROM);
         Double predicted = evidence.get(GoalStep.CHECKED_PREDICTION);
-        if (from != null && predicted != null)
+        if (isPredictable(evidence) && from != null && predicted != null)
             text.append("; the move from " + Setting.of(from).text() + " predicted " + number(predicted) + unit
                     + ", measured " + number(metric.value()) + unit);
         return text + describeThroughput(evidence);
+    }
+
+    /** A set point moves along a smooth curve. An overloaded service recovers abruptly, which the model does not foresee. */
+    private static boolean isPredictable(Map<String, Double> evidence) {
+        return evidence.containsKey(GoalStep.AIM);
     }
 
     private static String describeThroughput(Map<String, Double> evidence) {
@@ -123,14 +128,15 @@ public final class Explanation {
         return "; the throughput per instance went from " + number(before) + "/s to " + number(after) + "/s";
     }
 
-    /** Returns a sentence with the prediction and the result of the move that a decision has checked; empty if there was none. */
+    /** Returns a sentence with the result of the move that a decision has checked; empty if there was none. */
     public static String describeCheckedMove(Decision decision) {
         Map<String, Double> evidence = decision.proposal().evidence();
         Double predicted = evidence.get(GoalStep.CHECKED_PREDICTION);
         if (predicted == null) return "";
         String unit = findUnit(findQuery(decision.tick()));
-        return "Predicted " + number(predicted) + unit + ", measured "
-                + number(decision.tick().value("metric")) + unit
+        return (isPredictable(evidence) ? "Predicted " + number(predicted) + unit + ", measured " : "Measured ")
+                + number(decision.tick().value("metric"))
+                + unit
                 + describeThroughput(evidence)
                 + (evidence.getOrDefault(GoalStep.MISSED_SECONDS, 0.0) > 0 ? "; the goal is still missed." : ".");
     }

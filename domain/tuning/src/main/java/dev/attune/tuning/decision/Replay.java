@@ -39,7 +39,8 @@ public final class Replay {
                 ? ThresholdController.PHASE_SECONDS
                 : GoalStep.DECLARED;
         boolean earlierRules =
-                !RecordedDecision.read(record).proposal().evidence().containsKey(marker);
+                !RecordedDecision.read(record).proposal().evidence().containsKey(marker)
+                        || of(decider, record).proposal().reason().contains(GoalStep.NO_WORK);
         return earlierRules ? Optional.empty() : Optional.of(false);
     }
 }

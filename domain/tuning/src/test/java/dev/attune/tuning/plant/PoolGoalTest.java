@@ -134,7 +134,7 @@ class PoolGoalTest {
             Loop loop = new Loop(new PoolFleet(seed, 10, 35), WITH_USAGE, "limits: {tick: 10s}");
             loop.run(10);
             assertThat(loop.value).isEqualTo(10);
-            if (incident.equals("saturation")) loop.fleet.databaseCapacity = 15;
+            if (!incident.equals("lock")) loop.fleet.databaseCapacity = 15;
             else loop.fleet.locked = true;
 
             int stepsAbove = 0;
@@ -147,7 +147,11 @@ class PoolGoalTest {
                 assertThat(stepsAbove).as("%s", loop.changed).isLessThanOrEqualTo(12);
             }
             if (minutes > 3 && !incident.equals("silence"))
-                assertThat(loop.sentences).anyMatch(each -> each.contains("a higher value completed no more work"));
+                assertThat(loop.sentences)
+                        .anyMatch(each -> each.contains(
+                                incident.equals("lock")
+                                        ? "no work completes"
+                                        : "a higher value completed no more work"));
 
             loop.fleet.databaseCapacity = 1_000;
             loop.fleet.locked = false;
@@ -176,6 +180,19 @@ class PoolGoalTest {
             }
 
             assertThat(stepsAbove).as("%s", loop.changed).isLessThan(60);
+        }
+    }
+
+    @Test
+    void whileATableIsLocked_thePoolDoesNotGrow() {
+        for (int seed = 0; seed < 4; seed++) {
+            Loop loop = new Loop(new PoolFleet(seed, 20, 50), WITH_USAGE.replace("30s", "20s"), "limits: {tick: 10s}");
+            loop.run(5);
+            loop.fleet.locked = true;
+            loop.run(15);
+
+            assertThat(loop.changed).isEmpty();
+            assertThat(loop.sentences).last().asString().contains("no work completes");
         }
     }
 
@@ -213,8 +230,8 @@ class PoolGoalTest {
 
             assertThat(loop.last()).as("%s", loop.changed).contains("the goal is met");
             assertThat(loop.goodShare(15)).as("%s", loop.changed).isGreaterThan(0.95);
-            assertThat(loop.changed.get(0)).contains(" s for quantile(", "; predicts ");
-            assertThat(loop.sentences).anyMatch(each -> each.contains("; the move from 2 predicted "));
+            assertThat(loop.changed.get(0)).contains(" s for quantile(").doesNotContain("predicts");
+            assertThat(loop.sentences).anyMatch(each -> each.contains("; the throughput per instance went from "));
         }
     }
 

@@ -67,7 +67,7 @@ final class TuningGuideIT {
                 .anyMatch(line -> line.contains("as the goal is met") && !line.contains("size at 2,")));
         String explained = runUpTo(shop, "tune explain");
         System.out.println(explained);
-        assertThat(explained).contains("changes " + POOL + " from 2", "as the goal is missed", "predicts");
+        assertThat(explained).contains("changes " + POOL + " from 2", "as the goal is missed", "measured");
         assertThat(shop.cli().ok("", "tune", "status", ShopDeployment.APPLICATION, "--since", "1m"))
                 .contains("goal 0.05", "value │");
         String policy = shop.cli().ok("", "get", "prod/shop/pool.policy");

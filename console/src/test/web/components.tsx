@@ -2,6 +2,7 @@ import { deepEqual, doesNotMatch, equal, match } from "node:assert/strict";
 import { test } from "node:test";
 import { render } from "preact-render-to-string";
 import { checkPermission, currentUser } from "../../main/web/api/rights";
+import { addEarlierPoints } from "../../main/web/components/metrics";
 import { findGuardLimit } from "../../main/web/pages/rollout/guards";
 import { ContentDiff } from "../../main/web/components/difference";
 import { FileStatuses, UnreachableNotices } from "../../main/web/components/instances";
@@ -53,6 +54,17 @@ test("a guard's chart shows its absolute limit, or else the margin around the ba
   equal(limit({ tolerated: -0.5 })?.label, "Limit −50%");
   equal(limit({ tolerated: -3, scale: "plain" })?.value, 197);
   equal(limit({ tolerated: 0.25, limit: 900 })?.value, 900);
+});
+
+test("stored measurements fill the time before the leader's metrics", () => {
+  const toSeries = (...values: (number | undefined)[]) =>
+    values.map((value, i) => ({ at: new Date(i).toISOString(), value }));
+  const merge = (...live: (number | undefined)[]) =>
+    addEarlierPoints({ points: toSeries(...live) }, toSeries(1, undefined, 3))
+      .points?.map(({ value }) => value)
+      .join();
+  equal(merge(undefined, undefined, 30, 40), "1,,30,40");
+  equal(merge(undefined), "1,,3");
 });
 
 test("instances of an unreachable node are reported as unknown", () => {

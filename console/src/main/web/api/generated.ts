@@ -1804,6 +1804,8 @@ export interface components {
             direction?: string | null;
             /** Format: double */
             goal?: number | null;
+            /** @description The value that people released for the key; null if the file lacks the key. */
+            declared?: string | null;
         };
         PolicyDraftRequest: {
             text?: string | null;
@@ -1895,6 +1897,14 @@ export interface components {
         PolicyList: {
             policies: components["schemas"]["PolicyInfo"][];
             problems: string[];
+        };
+        PolicyMeasurements: {
+            points: components["schemas"]["PolicyMeasurementsPoint"][];
+        };
+        PolicyMeasurementsPoint: {
+            at: string;
+            /** Format: double */
+            value?: number;
         };
         Problem: {
             type: string;
@@ -3080,6 +3090,8 @@ export type PolicyInfoRange = components['schemas']['PolicyInfoRange'];
 export type PolicyInfoVerifying = components['schemas']['PolicyInfoVerifying'];
 export type PolicyInfoWaiting = components['schemas']['PolicyInfoWaiting'];
 export type PolicyList = components['schemas']['PolicyList'];
+export type PolicyMeasurements = components['schemas']['PolicyMeasurements'];
+export type PolicyMeasurementsPoint = components['schemas']['PolicyMeasurementsPoint'];
 export type Problem = components['schemas']['Problem'];
 export type ProfileRequest = components['schemas']['ProfileRequest'];
 export type ProfileRequestTrial = components['schemas']['ProfileRequestTrial'];

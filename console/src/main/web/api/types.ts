@@ -81,6 +81,7 @@ export type Judged = Api.StageAssessment;
 export type Guard = Api.StageAssessmentCheck;
 
 export type Policy = Narrow<Api.PolicyInfo, { mode: "off" | "shadow" | "recommend" | "approve" | "auto" }>;
+export type PolicyMeasurements = Api.PolicyMeasurements;
 export type PolicyDescription = Api.PolicyDescription;
 export type Decision = Api.DecisionListEntry;
 export type Explained = Api.DecisionExplanation;

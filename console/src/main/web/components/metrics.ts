@@ -23,6 +23,14 @@ export function toPoints({ points = [] }: MetricResult): Point[] {
   return points.map((point) => [Date.parse(point.at), point.value ?? null]);
 }
 
+/** Extends a result into the time before its first value. A new leader has no metrics from then. */
+export function addEarlierPoints(result: MetricResult, stored: NonNullable<MetricResult["points"]>): MetricResult {
+  const { points = [] } = result;
+  const first = points.find(({ value }) => value !== undefined);
+  const isEarlier = ({ at }: { at: string }) => !first || Date.parse(at) < Date.parse(first.at);
+  return { ...result, points: [...stored.filter(isEarlier), ...points.filter((point) => !isEarlier(point))] };
+}
+
 /** Returns a typical expression for each metric that an application reports. */
 export function useSuggestedExpressions(env: string, app: string): string[] {
   const metrics = useLive<Record<"kept" | "discovered", { metric: string }[]>>(

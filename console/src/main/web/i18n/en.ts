@@ -831,6 +831,7 @@ export const en = {
   pin: "Pin for 1 hour",
   editPolicy: "Edit policy",
   goalDirections: { below: "Goal: below", above: "Goal: above" },
+  declaredValue: (value: string) => `Declared: ${value}`,
   allowedRange: (min: number, max: number) => `Allowed: ${min} to ${max}`,
   goalMet: "Met",
   goalMissed: "Missed",

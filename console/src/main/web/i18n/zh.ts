@@ -793,6 +793,7 @@ export const zh: Words = {
   pin: "锁定 1 小时",
   editPolicy: "编辑策略",
   goalDirections: { below: "目标：低于", above: "目标：高于" },
+  declaredValue: (value) => `声明值：${value}`,
   allowedRange: (min, max) => `允许范围：${min} 至 ${max}`,
   goalMet: "已达标",
   goalMissed: "未达标",

@@ -1,10 +1,10 @@
 import { api } from "../../api/http";
 import { mutate, useLive, useRetained } from "../../api/live";
 import { checkPermission } from "../../api/rights";
-import type { Decision, Policy, PolicyDescription } from "../../api/types";
+import type { Decision, Policy, PolicyDescription, PolicyMeasurements } from "../../api/types";
 import { at, setQuery, type PolicyName } from "../../components/here";
 import { sumInstances, useCounts } from "../../components/instances";
-import { describeMetric, metricFormat, useMetric } from "../../components/metrics";
+import { addEarlierPoints, describeMetric, metricFormat, useMetric } from "../../components/metrics";
 import { Button } from "../../ui/button";
 import { Card, Stat } from "../../ui/card";
 import { confirmAction } from "../../ui/dialog";
@@ -24,7 +24,7 @@ import {
   listValueChanges,
   useKeyTimeline,
 } from "../timeline/charts";
-import { Repeats, foldRepeats } from "../timeline/repeats";
+import { Repeats } from "../timeline/repeats";
 import { ModeMenu } from "./mode-menu";
 import { decisionStatus, policyPath, policyStatus, trimSentence } from "./status";
 
@@ -114,8 +114,13 @@ export function PolicyCharts({ policy, minutes }: { policy: Policy; minutes: str
     expression = "",
     direction,
     goal,
-  } = useLive<PolicyDescription>(`${policyPath(policy)}/description`, {}, 60).value ?? {};
-  const metric = useMetric(env, app, expression, since);
+    declared,
+  } = useLive<PolicyDescription>(`${policyPath(policy)}/description`, {}, 15).value ?? {};
+  const live = useMetric(env, app, expression, since);
+  const ticks = Math.ceil(((Number(minutes) || 60) * 60) / policy.tickSeconds);
+  const stored = useRetained(useLive<PolicyMeasurements>(`${policyPath(policy)}/measurements`, { limit: ticks }, 60));
+  const earlier = stored.value?.points.filter(({ at }) => Date.parse(at) >= since) ?? [];
+  const metric = { ...live, value: live.value && addEarlierPoints(live.value, earlier) };
 
   const counts = useCounts(env, app, policy).value?.counts.filter(({ file }) => file === policy.file);
   const format = metricFormat(expression);
@@ -131,7 +136,9 @@ export function PolicyCharts({ policy, minutes }: { policy: Policy; minutes: str
     <>
       <div class="fields">
         <Stat label={key} value={entries.findLast(({ value }) => value !== undefined)?.value}>
-          {range && t.allowedRange(range.min, range.max)}
+          {[typeof declared === "string" && t.declaredValue(declared), range && t.allowedRange(range.min, range.max)]
+            .filter(Boolean)
+            .join(" · ")}
         </Stat>
         <Stat label={describeMetric(expression)} value={latest === undefined ? undefined : format(latest)}>
           {limit?.label}{" "}
@@ -181,7 +188,7 @@ function Decisions({ id, all }: { id: PolicyName; all: boolean }) {
         {({ decisions }) => (
           <Table
             dense
-            rows={foldRepeats(decisions, ({ outcome }) => (outcome === "NOTHING" ? outcome : undefined))}
+            rows={decisions}
             portion={20}
             empty={t.noDecisions}
             columns={[

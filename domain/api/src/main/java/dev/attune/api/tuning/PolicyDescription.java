@@ -10,4 +10,6 @@ public record PolicyDescription(
         @JsonPropertyDescription("The metric of a goal, the trigger of a threshold, or the reward of hill climbing.")
                 String expression,
         @JsonPropertyDescription("below, above or track; null without a goal.") @Nullable String direction,
-        @Nullable Double goal) {}
+        @Nullable Double goal,
+        @JsonPropertyDescription("The value that people released for the key; null if the file lacks the key.")
+                @Nullable String declared) {}

@@ -84,7 +84,8 @@ public final class TuningWiring {
         proposals = new PendingProposals(views, given.clock());
         newest = new NewestDecisions(views);
         switches = new OverrideRoutes(overrides);
-        descriptions = new PolicyDescriptionRoutes(new PolicyDescriptionService(views, cachedPolicies));
+        descriptions =
+                new PolicyDescriptionRoutes(new PolicyDescriptionService(services.reads(), views, cachedPolicies));
     }
 
     public void mount(RouteTable table) {

@@ -146,6 +146,7 @@ final class TuneStatusCommand extends BaseCommand {
                         values.isEmpty()
                                 ? "unknown"
                                 : values.get(values.size() - 1).value())
+                .append(description.declared() == null ? "" : " (declared: " + description.declared() + ")")
                 .append('\n');
         text.append(drawCharts(orEmpty(metric.points()), goal, condition, values));
         if (policy.state().last() != null)

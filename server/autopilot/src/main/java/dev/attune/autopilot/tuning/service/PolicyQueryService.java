@@ -282,7 +282,7 @@ public final class PolicyQueryService {
             ReleaseOutcome.State outcome,
             long replaced) {}
 
-    /** Returns a key in the newest releases of a file, in the order of their times. */
+    /** Returns a key in the newest releases of a file, in the order of their times. A write and its merged copies count once. */
     public List<Released> released(Coordinate file, String key, long latest, int limit) {
         KeyRange range = FileKeys.releases(file, Math.max(1, latest - limit + 1), latest + 1);
         Optional<KeyValue> pointer = reads.one(FileKeys.pointer(file), ReadLevel.STALE);
@@ -297,6 +297,8 @@ public final class PolicyQueryService {
         });
         Map<Long, ReleaseOutcome> resolved = outcomes.resolve(reads, ReadLevel.STALE, rollouts);
         return read.entrySet().stream()
+                .filter(each ->
+                        !Objects.requireNonNull(resolved.get(each.getKey())).hidden())
                 .flatMap(each -> each.getValue().apply(Objects.requireNonNull(resolved.get(each.getKey()))))
                 .sorted(Comparator.comparingLong(Released::timeMillis))
                 .toList();

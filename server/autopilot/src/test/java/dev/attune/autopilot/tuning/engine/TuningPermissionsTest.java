@@ -3,6 +3,7 @@ package dev.attune.autopilot.tuning.engine;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.autopilot.tuning.api.KeyTimelineService;
+import dev.attune.autopilot.tuning.describe.PolicyDescriptionService;
 import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.DecisionService;
 import dev.attune.autopilot.tuning.service.OverrideService;
@@ -33,10 +34,17 @@ final class TuningPermissionsTest {
             views(bed.views, new KeyTimelineService(bed.reads, bed.views));
             decisions(bed.commands, bed.lab);
             holds(bed.holds);
+            var descriptions = new PolicyDescriptionService(bed.reads, bed.views, bed.files.policyCache());
+            matrix.row("PolicyDescriptionService.describe/2", READ, by -> descriptions.describe(by, POLICY));
+            matrix.row(
+                    "PolicyDescriptionService.listMeasurements/3",
+                    READ,
+                    by -> descriptions.listMeasurements(by, POLICY, 9));
 
             matrix.check(
                     PolicyQueryService.class,
                     KeyTimelineService.class,
+                    PolicyDescriptionService.class,
                     DecisionService.class,
                     BacktestService.class,
                     OverrideService.class);

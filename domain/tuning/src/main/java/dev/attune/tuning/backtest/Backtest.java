@@ -84,8 +84,8 @@ public final class Backtest {
         int changes = 0;
         for (long i = 1; i <= count; i++) {
             long now = span.fromMillis() + i * tickMillis;
-            PolicyInputs inputs =
-                    PolicyInputs.read(policy, query.at(now), currentFacts).withDeclared(start);
+            PolicyInputs inputs = PolicyInputs.read(policy, query.at(now), currentFacts, tickMillis, memory.threshold())
+                    .withDeclared(start);
             GuardFacts guardFacts = GuardFacts.none(now)
                     .withOverrides("", "", policy.frozen(now))
                     .binding(inputs.binding())

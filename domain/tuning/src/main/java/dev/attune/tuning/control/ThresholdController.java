@@ -67,7 +67,7 @@ public record ThresholdController(
      * How the value is restored after recovery.
      *
      * @param forMillis how long the recovery condition must hold
-     * @param to the value to restore; its text is empty for the value from before the first step
+     * @param to the value to restore; its text is empty for the declared value
      * @param factor the largest relative move, such as 0.1 for 10%; 0 to restore the value in one move
      * @param everyMillis the interval between two such moves
      */
@@ -87,11 +87,20 @@ public record ThresholdController(
      * @param sinceMillis when the phase began
      * @param observedMillis for how much of the phase data was available
      * @param step the index of the step that applied last; -1 for none
-     * @param before the value before the first step; its text is empty for none
+     * @param before the declared value, to which the policy returns; its text is empty before the first step
      */
     public record State(Phase phase, long sinceMillis, long observedMillis, int step, Setting before) {
         /** The initial state. */
         public static final State START = new State(Phase.OK, 0, 0, -1, Setting.of(""));
+
+        public boolean hasFired() {
+            return phase == Phase.FIRING || phase == Phase.CLEARING;
+        }
+
+        /** Returns this state with another value to return to. */
+        public State returningTo(Setting declared) {
+            return hasFired() ? new State(phase, sinceMillis, observedMillis, step, declared) : this;
+        }
 
         /** Appends the canonical form. */
         public void write(Encoder out) {

@@ -50,6 +50,11 @@ public record Memory(
         return withThreshold(ThresholdController.State.START);
     }
 
+    /** Returns the state in which a threshold returns to this value after its incident. */
+    public Memory withDeclared(Setting declared) {
+        return withThreshold(threshold.returningTo(declared));
+    }
+
     public Memory withGuards(GuardState state) {
         return new Memory(state, threshold, missingSinceMillis, tripped, goal);
     }

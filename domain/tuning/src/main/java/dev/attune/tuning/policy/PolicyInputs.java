@@ -1,6 +1,7 @@
 package dev.attune.tuning.policy;
 
 import dev.attune.tuning.control.Setting;
+import dev.attune.tuning.control.ThresholdController;
 import dev.attune.tuning.decision.Tick;
 import dev.attune.tuning.expression.Evaluation;
 import dev.attune.tuning.expression.Expression;
@@ -33,6 +34,16 @@ public record PolicyInputs(SortedMap<String, Evaluation> signals, GuardFacts.Bin
         double ceiling = policy.ceiling(query.instanceIds().size());
         if (Double.isFinite(ceiling)) signals.put(Tick.CEILING, new Evaluation(ceiling, "", List.of()));
         return new PolicyInputs(signals, readBinding(policy, query, facts));
+    }
+
+    /** Evaluates the inputs of a tick that follows another. A threshold also sees the metric steps between them. */
+    public static PolicyInputs read(
+            TuningPolicy policy, SignalQuery query, Facts facts, long elapsedMillis, ThresholdController.State state) {
+        PolicyInputs current = read(policy, query, facts);
+        if (!(policy.method() instanceof Method.ByThreshold threshold)) return current;
+        TreeMap<String, Evaluation> signals = new TreeMap<>(current.signals);
+        new ThresholdReadings(threshold, query, facts).addTo(signals, elapsedMillis, state.hasFired());
+        return new PolicyInputs(signals, current.binding);
     }
 
     /** Evaluates the policy's {@code binding} condition. */

@@ -11,6 +11,7 @@ import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.RolloutEnd;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TransactionBuilder;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecordCodec;
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * forbid it. A failed transaction writes nothing, and the next iteration evaluates the policy again.
  */
 final class DecisionWriter {
+    private static final int UNREACHED_NAMED = 5;
+
     private final TuningServices services;
     private final PolicyContext at;
     private final DecisionLog log;
@@ -87,8 +90,7 @@ final class DecisionWriter {
      *
      * @param owner returns the policy that takes precedence for the key; empty for none
      */
-    void decide(DueTick due, Function<Decision, String> owner) {
-        Memory memory = at.state().remembered();
+    void decide(DueTick due, Memory memory, Function<Decision, String> owner) {
         Decision first = due.decide(memory);
         RefusalReason refusal = first.guards().refusal();
         String wanted = !first.proposal().change()
@@ -163,7 +165,7 @@ final class DecisionWriter {
         services.metrics().decided(at.policy().id(), said);
     }
 
-    /** Adds the prediction and the result to the change that this decision has checked. Guards have their own verdict. */
+    /** Adds the result to the change that this decision has checked. Guards have their own verdict. */
     private void noteCheckedMove(TransactionBuilder transaction, Decision decision) {
         PolicyState.Verifying watched = at.state().verifying();
         String result = Explanation.describeCheckedMove(decision);
@@ -182,7 +184,7 @@ final class DecisionWriter {
                 refusal == null ? "" : refusal.name(),
                 due.tick().current().text(),
                 decision.guards().to().text(),
-                Explanation.sentence(decision),
+                Explanation.sentence(decision) + describeUnreached(due),
                 log.health(
                         isGoalLost(decision),
                         decision.isKeptFromGoal(),
@@ -190,6 +192,25 @@ final class DecisionWriter {
                         due.tick().nowMillis()));
         return log.entry(due.tick().nowMillis(), due.model(), said, decision.encodeBody())
                 .withGoalStates(decision.encodeGoalStates());
+    }
+
+    /** Names the instances on which a canary rule overrides the key. Their metrics do not respond to the policy. */
+    private String describeUnreached(DueTick due) {
+        Coordinate file = due.file().file();
+        List<String> ids = at.view().present(file).stream()
+                .flatMap(pointer -> pointer.gray().stream())
+                .filter(rule -> !due.file()
+                        .withText(services.cachedPolicies()
+                                .release(file, rule.release())
+                                .text())
+                        .setting(at.policy().key())
+                        .equals(Optional.of(due.tick().current())))
+                .flatMap(rule -> at.view().listRunning(file, rule.release()).stream())
+                .sorted()
+                .toList();
+        if (ids.isEmpty()) return "";
+        String names = ids.size() > UNREACHED_NAMED ? ids.size() + " instances" : String.join(", ", ids);
+        return " A canary rule overrides the key on " + names + ".";
     }
 
     /** A goal is lost when the controller gives up or has missed it for long, and stays lost until it is met. */
@@ -210,7 +231,9 @@ final class DecisionWriter {
         end(
                 watched == null ? List.of() : watched.decisions(),
                 OutcomeEntry.What.OVERTAKEN,
-                "The key was changed to " + value + " by " + file.author() + "; it is left as it is.",
+                state.expected().equals(value)
+                        ? value + " is now the declared value."
+                        : "The key was changed to " + value + " by " + file.author() + "; it is left as it is.",
                 state.expecting(value)
                         .withLastGood(value)
                         .verifying(null)

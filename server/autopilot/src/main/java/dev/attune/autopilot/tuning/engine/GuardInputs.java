@@ -11,6 +11,7 @@ import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.ReleaseKind;
+import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.ManualValue;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ValueRange;
@@ -129,6 +130,20 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                         ManualValue.suspendsTuning(services.reads(), target.file(), key, value.text(), nowMillis))
                 .map(value ->
                         new ManualOverride(target.author(), nowMillis, nowMillis + ManualValue.PIN_MILLIS, BY_HAND));
+    }
+
+    /** Returns a pin if a user has set the key to the value that it had. That makes no release, so the author is unknown. */
+    Optional<ManualOverride> pinUnchanged(TargetFile target, Setting current) {
+        String key = at.policy().key();
+        boolean isSet = continuesTuning()
+                && at.urgentValue().isEmpty()
+                && pinned().isEmpty()
+                && ManualValue.suspendsTuning(services.reads(), target.file(), key, current.text(), nowMillis)
+                && DeclaredValues.findDeclared(services.reads(), target.file(), key, current.text())
+                        .equals(current.text());
+        return isSet
+                ? Optional.of(new ManualOverride("a user", nowMillis, nowMillis + ManualValue.PIN_MILLIS, BY_HAND))
+                : Optional.empty();
     }
 
     boolean continuesTuning() {

@@ -11,6 +11,7 @@ import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.tuning.control.Setting;
+import dev.attune.tuning.control.ThresholdController;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.OnMissing;
@@ -82,7 +83,8 @@ final class PolicyIteration {
             // The policy cannot be evaluated. Its status shows the reason.
             return;
         }
-        if (isNewlyDeclared(file, current.get())) {
+        Memory memory = recall(file, current.get());
+        if (isNewlyDeclared(file, current.get()) || isAdopted(memory, current.get())) {
             writer.startFrom(current.get().text(), file);
             return;
         }
@@ -98,8 +100,29 @@ final class PolicyIteration {
         Tick tick = tick(file, current.get(), addDeclared(seen.inputs, file, current.get()));
         writer.decide(
                 new DecisionWriter.DueTick(decider, model, file, tick, handPin(file, current.get())),
+                memory,
                 decision ->
                         guardInputs.owner(policy.key(), decision.guards().to().text()));
+    }
+
+    /** Returns the policy's memory with the value that is declared now. An incident of a version that recorded none keeps its own. */
+    private Memory recall(TargetFile file, Setting current) {
+        Memory memory = at.state().remembered();
+        boolean isRecorded = memory.threshold().hasFired()
+                && DeclaredValues.listFiles(
+                                services.reads(),
+                                policy.id().environment(),
+                                policy.id().application())
+                        .contains(file.file());
+        return isRecorded ? memory.withDeclared(findDeclared(file, current)) : memory;
+    }
+
+    /** Returns whether somebody has just declared the value that a threshold had set, which changes nothing in the file. */
+    private boolean isAdopted(Memory recalled, Setting current) {
+        ThresholdController.State stored = at.state().remembered().threshold();
+        return at.state().expected().equals(current.text())
+                && recalled.threshold().before().sameAs(current)
+                && !stored.before().sameAs(current);
     }
 
     private PolicyInputs addDeclared(PolicyInputs inputs, TargetFile file, Setting current) {
@@ -127,7 +150,12 @@ final class PolicyIteration {
         String warmUp = guardInputs.describeWarmUp();
         return services.signals().ask(policy.id().environment(), policy.id().application(), (store, fleet) -> {
             SignalQuery query = new SignalQuery(store, fleet, spec.rhythm().quality(), now);
-            PolicyInputs inputs = PolicyInputs.read(spec, withoutCanaries(query), facts);
+            PolicyInputs inputs = PolicyInputs.read(
+                    spec,
+                    withoutCanaries(query),
+                    facts,
+                    at.state().number() == 0 ? 0 : elapsedMillis(),
+                    at.state().remembered().threshold());
             if (!warmUp.isEmpty()) inputs = inputs.withAllMissing(warmUp);
             List<GuardVerdict> verdicts = watched == null
                     ? List.of()
@@ -140,19 +168,29 @@ final class PolicyIteration {
     private SignalQuery withoutCanaries(SignalQuery query) {
         TuningPolicy spec = policy.spec();
         if (spec.offValue().isEmpty()) return query;
-        long since = now - spec.warmUpMillis() - spec.rhythm().steps().times(LAG_STEPS);
+        long skippedMillis = Math.max(0, elapsedMillis() - spec.rhythm().steps().millis());
+        long since = now
+                - spec.warmUpMillis()
+                - skippedMillis
+                - spec.rhythm().steps().times(LAG_STEPS);
         SignalQuery others = query.without(canaries.listSince(at.view(), since));
         return others.instanceIds().isEmpty() ? query : others;
     }
 
+    /** Returns the time since the previous tick, without that of a pause. */
+    private long elapsedMillis() {
+        long tickMillis = policy.spec().rhythm().tickMillis();
+        return at.state().number() == 0
+                ? tickMillis
+                : Math.max(0, Math.min(now - at.state().atMillis(), 2 * tickMillis));
+    }
+
     private Tick tick(TargetFile target, Setting current, PolicyInputs inputs) {
         PolicyState state = at.state();
-        long tickMillis = policy.spec().rhythm().tickMillis();
-        long elapsed = state.number() == 0 ? tickMillis : Math.max(0, Math.min(now - state.atMillis(), 2 * tickMillis));
         String good = state.lastGood().isEmpty() ? current.text() : state.lastGood();
         return new Tick(
                 now,
-                elapsed,
+                elapsedMillis(),
                 guardInputs.forValue(current).mode(),
                 current,
                 Setting.of(good),
@@ -162,7 +200,9 @@ final class PolicyIteration {
     }
 
     private Optional<ManualOverride> handPin(TargetFile target, Setting current) {
-        return guardInputs.handPin(target, policy.key(), wasMoved(current));
+        return wasMoved(current)
+                ? guardInputs.handPin(target, policy.key(), true)
+                : guardInputs.pinUnchanged(target, current);
     }
 
     private boolean isNewlyDeclared(TargetFile target, Setting current) {

@@ -79,13 +79,20 @@ public record AppView(
             if (lock == null || lock.release() == pointer.stable()) return;
             String[] parts = name.split("/", 4);
             Coordinate file = new Coordinate(environment, application, parts[2], parts[3]);
-            for (InstanceRecord each : instances) {
-                InstanceRecord.State state = each.states().get(file.file());
-                if (follows(each, file) && state != null && state.release() == lock.release())
-                    canaries.add(each.spec().id());
-            }
+            canaries.addAll(listRunning(file, lock.release()));
         });
         return canaries;
+    }
+
+    /** Returns the instances that report this release of a file. */
+    public List<String> listRunning(Coordinate file, long release) {
+        List<String> ids = new ArrayList<>();
+        for (InstanceRecord each : instances) {
+            InstanceRecord.State state = each.states().get(file.file());
+            if (follows(each, file) && state != null && state.release() == release)
+                ids.add(each.spec().id());
+        }
+        return ids;
     }
 
     /** Returns the reason of the environment's active freeze; empty if there is none. */

@@ -42,8 +42,11 @@ public record TargetFile(Coordinate file, long release, long since, String autho
 
     /** Returns a copy in which a key has another value. */
     public TargetFile with(String key, String value) {
-        return new TargetFile(
-                file, release, since, author, kind, KeyEdits.set(file.file(), text, key, value, NodeLimits.parsing()));
+        return withText(KeyEdits.set(file.file(), text, key, value, NodeLimits.parsing()));
+    }
+
+    public TargetFile withText(Bytes other) {
+        return new TargetFile(file, release, since, author, kind, other);
     }
 
     Map<String, String> keys() {

@@ -88,7 +88,7 @@ final class CanaryReplacement {
             String why = "canaries keep shutting down while the other instances do not; the release may be the cause";
             return Optional.of(
                     plan.undecided() == Strategy.Progressive.Undecided.UNDO
-                            ? Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis())
+                            ? Moves.back(rollout, StopCause.FAILURE, why, input.nowMillis())
                             : pause(present, why));
         }
         if (!vacated && (size - present.members().size()) * TOLERATED_SHARE <= size) return Optional.empty();

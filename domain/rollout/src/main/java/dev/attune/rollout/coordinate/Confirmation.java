@@ -33,7 +33,18 @@ final class Confirmation {
         }
         String why = "no instance of " + String.join(", ", lost)
                 + " confirmed the release; those that accepted it crashed, hung or disconnected";
-        return Optional.of(Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis()));
+        boolean crashed = lost.stream().anyMatch(application -> hasVanished(rollout, application, input));
+        return Optional.of(
+                Moves.back(rollout, crashed ? StopCause.FAILURE : StopCause.INCONCLUSIVE, why, input.nowMillis()));
+    }
+
+    /** Returns false if a lost instance of the application was only too slow, or has left for another reason than the release. */
+    private static boolean hasVanished(Rollout rollout, String application, CoordinatorInput input) {
+        return rollout.targets().entrySet().stream()
+                .filter(each -> each.getKey().application().equals(application)
+                        && each.getValue().progress().state() == InstanceState.LOST)
+                .allMatch(each -> !each.getValue().progress().dropped()
+                        && input.absentMillis().containsKey(each.getKey()));
     }
 
     /** Returns the last transition, unless a confirmation is missing. Call it only when every target has responded. */

@@ -210,22 +210,16 @@ public final class Coordinator {
         VerdictRecord verdict = around.verdict();
         Optional<String> failure = FleetRules.findFailure(rollout, overdue);
         if (failure.isPresent())
-            return Optional.of(Moves.back(rollout, findCause(rollout), failure.get(), around.nowMillis()));
+            return Optional.of(Moves.back(
+                    rollout,
+                    StopCause.ofTargets(rollout, overdue, around.absentMillis().keySet()),
+                    failure.get(),
+                    around.nowMillis()));
         if (record.phase() == Phase.STAGE
                 && verdict != null
                 && verdict.at(record.step()) == VerdictRecord.Judgement.FAILED)
             return Optional.of(Moves.back(rollout, StopCause.GUARD, "judged: " + verdict.reason(), around.nowMillis()));
         return Optional.empty();
-    }
-
-    private static StopCause findCause(Rollout rollout) {
-        List<InstanceState> states = rollout.targets().values().stream()
-                .map(Target::progress)
-                .filter(each -> !each.dropped() && !each.abstains())
-                .map(InstanceProgress::state)
-                .toList();
-        if (states.contains(InstanceState.FAILED)) return StopCause.FAILURE;
-        return states.contains(InstanceState.REJECTED) ? StopCause.REJECTION : StopCause.INCONCLUSIVE;
     }
 
     /** While another rollout restarts an instance, a new cohort would change its values, and make its new process restart again. */

@@ -94,6 +94,7 @@ final class ProgressiveTest {
         int member = Integer.parseInt(cohort(scene).get(0).id().substring(1));
         scene.absent(member, 60);
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(scene.cause).isEqualTo(StopCause.FAILURE);
         assertThat(scene.state(member)).isEqualTo(InstanceState.LOST);
     }
 
@@ -103,6 +104,7 @@ final class ProgressiveTest {
         int member = Integer.parseInt(cohort(scene).get(0).id().substring(1));
         scene.absent(member, Presence.FLAPPING);
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(scene.cause).isEqualTo(StopCause.FAILURE);
         assertThat(scene.state(member)).isEqualTo(InstanceState.LOST);
         assertThat(scene.record().reason()).contains("reconnected " + Presence.RETURNS_MAX + " times");
     }
@@ -124,6 +126,7 @@ final class ProgressiveTest {
         assertThat(scene.record().at().stage()).isEqualTo(1);
         scene.elapsed(300);
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(scene.cause).isEqualTo(StopCause.INCONCLUSIVE);
     }
 
     @Test

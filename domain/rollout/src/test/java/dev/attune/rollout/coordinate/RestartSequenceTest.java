@@ -163,6 +163,7 @@ final class RestartSequenceTest {
         Scene scene = afterSwitch().start(0).start(0).start(0);
         assertThat(scene.state(0)).isEqualTo(RESTARTING);
         assertThat(scene.start(0).record().reason()).contains("keeps restarting");
+        assertThat(scene.cause).isEqualTo(StopCause.FAILURE);
     }
 
     @Test

@@ -55,6 +55,8 @@ final class AuditedRoutesTest {
             Map.entry("promoteEnvironment", "change.create"),
             Map.entry("submitSourceChange", "change.create"),
             Map.entry("updateSource", "source.update"),
+            Map.entry("recordSourceCommit", "source.commit"),
+            Map.entry("stopSourceRollout", "rollout.rolling-back"),
             Map.entry("putEnvironment", "environment.put"),
             Map.entry("deleteEnvironment", "environment.delete"),
             Map.entry("putApplication", "application.put"),
@@ -228,6 +230,8 @@ final class AuditedRoutesTest {
         String source = "/api/v1/envs/applied/sources/git";
         String files = "[{\"path\":\"a/default/a.txt\",\"origin\":\"a\",\"base64\":\"YQ==\"}]";
         as.done("POST", "/api/v1/envs/applied/vote", body("voted.txt", "a"));
+        as.done("POST", source + "/commit", "{\"id\":\"" + "0".repeat(40) + "\",\"branch\":\"\",\"ancestors\":[]}");
+        as.done("POST", source + "/stop", "{\"rollout\":1}");
         as.done("POST", source + "/compare", "{\"files\":" + files + "}");
         as.done("POST", source + "/vote", "{\"release\":false,\"changes\":[" + files + "]}");
         as.done("POST", source + "/dry-run", "{\"release\":true,\"changes\":[" + files + "]}");

@@ -207,7 +207,9 @@ public final class ApplyService {
     /** Stores the commit that the source has applied, and returns it. */
     public AppliedCommit recordCommit(Principal caller, SourceRef source, AppliedCommit commit) {
         caller.require(List.of(Verb.EDIT), source.environment(), "", "");
-        write(List.of(Operation.Put.of(source.commitKey(), Records.write(commit))));
+        write(List.of(
+                Operation.Put.of(source.commitKey(), Records.write(commit)),
+                audit.record(caller.name(), "source.commit", source.toString(), commit.id())));
         return commit;
     }
 

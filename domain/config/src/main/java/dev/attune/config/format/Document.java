@@ -169,6 +169,15 @@ public final class Document {
         return new Document(file, format, bytes, false, limits);
     }
 
+    /** Reads a stored content. An invalid one, which the rules of an earlier version may have allowed, has no keys. */
+    public static Document storedOrBinary(String file, Format format, Bytes bytes, ParseLimits limits) {
+        try {
+            return stored(file, format, bytes, limits);
+        } catch (InvalidDocumentException e) {
+            return stored(file, Format.BINARY, bytes, limits);
+        }
+    }
+
     /**
      * Reads a layer that a subscriber received. The session protocol carries a layer's keys but not its format, so the
      * format is the one that gives these keys.

@@ -3,7 +3,6 @@ package dev.attune.services.pipeline;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
-import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.Part;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.ReleaseMetadata;
@@ -84,11 +83,7 @@ final class RolloutRules {
 
     /** An invalid content has no keys here; its validation refuses it. */
     private static Document parse(Coordinate file, Format format, Bytes content) {
-        try {
-            return Document.stored(file.file(), format, content, NodeLimits.parsing());
-        } catch (InvalidDocumentException e) {
-            return Document.stored(file.file(), Format.BINARY, content, NodeLimits.parsing());
-        }
+        return Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing());
     }
 
     private static Optional<Layer> bind(FileSnapshot snapshot, Optional<Document> content) {

@@ -2,7 +2,6 @@ package dev.attune.workflows.apply;
 
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
-import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.layers.KeyMerge;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.StoredRelease;
@@ -57,11 +56,6 @@ public record FileRollout(
     }
 
     private Document parse(Format format, Bytes content) {
-        try {
-            return Document.stored(file.file(), format, content, NodeLimits.parsing());
-        } catch (InvalidDocumentException e) {
-            // It was released under earlier rules.
-            return Document.stored(file.file(), Format.BINARY, content, NodeLimits.parsing());
-        }
+        return Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing());
     }
 }

@@ -12,7 +12,6 @@ import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
-import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.promotion.DifferenceKind;
@@ -88,14 +87,8 @@ final class FileComparison {
     private static @Nullable Document parse(Side side) {
         FileView view = side.view();
         if (view == null) return null;
-        try {
-            return Document.stored(
-                    side.file().file(), view.format(), view.release().text(), NodeLimits.parsing());
-        } catch (InvalidDocumentException e) {
-            // It was released under earlier rules.
-            return Document.stored(
-                    side.file().file(), Format.BINARY, view.release().text(), NodeLimits.parsing());
-        }
+        return Document.storedOrBinary(
+                side.file().file(), view.format(), view.release().text(), NodeLimits.parsing());
     }
 
     /** Each environment tunes its own values, so the values that people declared are compared. */

@@ -22,6 +22,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.policies.PolicyFiles;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,7 +162,17 @@ public final class DeclaredValues {
 
     /** Returns the declared value of a key that has the value {@code current}: that value, unless a policy has set it. */
     public static String findDeclared(KeyspaceClient reads, Coordinate file, String key, String current) {
-        Entry entry = read(reads, file, ReadLevel.STALE).get(key);
+        return toDeclared(read(reads, file, ReadLevel.STALE).get(key), current);
+    }
+
+    /** Returns {@link #findDeclared} for one file, as a function of a key and its value. */
+    public static BinaryOperator<String> readDeclared(StoreView view, Coordinate file) {
+        Map<String, Entry> entries =
+                view.get(storeKey(file)).map(DeclaredValues::decode).orElse(Map.of());
+        return (key, current) -> toDeclared(entries.get(key), current);
+    }
+
+    private static String toDeclared(@Nullable Entry entry, String current) {
         return entry != null && entry.tuned.contains(current) ? entry.declared : current;
     }
 

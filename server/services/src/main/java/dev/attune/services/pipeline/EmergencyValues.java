@@ -21,29 +21,40 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The values that emergency releases and rollbacks gave one file, and that its source has not had since. A pipeline must not undo them by
- * accident. A value counts only while it is current, so any other write ends its protection.
+ * accident. A value counts only while it is current or declared, so any other write except tuning ends its protection.
  *
  * @param deleter the author of the last such write if it deleted the file; otherwise null
  * @param revision the revision of the stored record; 0 for none
+ * @param declared returns the declared value of a key that has some value
  */
-public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable String deleter, long revision) {
+public record EmergencyValues(
+        Coordinate file,
+        List<Entry> entries,
+        @Nullable String deleter,
+        long revision,
+        BinaryOperator<String> declared) {
     private static final String FOLDER = "emergency/";
     // Beyond this, the content is protected as a whole.
     private static final int KEYS_MAX = 100;
@@ -74,14 +85,15 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
     /** Returns the files of an environment that have such values. Blocks. */
     public static Map<Coordinate, EmergencyValues> list(KeyspaceClient store, String environment, ReadLevel level) {
         Map<Coordinate, EmergencyValues> found = new HashMap<>();
+        Transactions transactions = new Transactions(store);
         for (KeyValue each : store.range(KeyRange.prefix(SystemKeys.of(FOLDER + environment + "/")), level)) {
-            EmergencyValues values = decode(each);
+            EmergencyValues values = transactions.read(ReadLevel.STALE, view -> decode(view, each));
             if (!values.entries.isEmpty()) found.put(values.file, values);
         }
         return found;
     }
 
-    private static EmergencyValues decode(KeyValue stored) {
+    private static EmergencyValues decode(StoreView view, KeyValue stored) {
         String[] path = stored.key().toUtf8().split("/", 5);
         Stored read = Records.read(stored.value(), Stored.class);
         List<Entry> entries = new ArrayList<>(read.entries);
@@ -90,8 +102,9 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
         // An earlier version has only the entry.
         if (read.rollbacks == null)
             for (Entry each : entries) if (each.key.equals(path[4]) && each.digest.isEmpty()) deleter = each.author;
+        Coordinate file = new Coordinate(path[1], path[2], path[3], path[4]);
         return new EmergencyValues(
-                new Coordinate(path[1], path[2], path[3], path[4]), entries, deleter, stored.modRevision());
+                file, entries, deleter, stored.modRevision(), DeclaredValues.readDeclared(view, file));
     }
 
     private static Bytes key(Coordinate file) {
@@ -100,7 +113,7 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
 
     /** Returns who deleted a file in an emergency or a rollback. The file must not exist. */
     static Optional<String> findDeleter(FileSnapshot snapshot) {
-        return snapshot.view().get(key(snapshot.file())).map(stored -> decode(stored).deleter);
+        return snapshot.view().get(key(snapshot.file())).map(stored -> decode(snapshot.view(), stored).deleter);
     }
 
     /** Returns the write that records the values of an emergency release or a rollback; empty for any other edit. */
@@ -113,8 +126,8 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
         if (!edit.changesValuesForAll() || !(emergency || rollback)) return Optional.empty();
         FileSnapshot snapshot = planned.snapshot();
         Coordinate file = edit.file();
-        Map<String, String> before =
-                digest(file, snapshot.format(), snapshot.current() == 0 ? null : snapshot.readCurrentContent());
+        Bytes current = snapshot.current() == 0 ? null : snapshot.readCurrentContent();
+        Map<String, String> before = digest(file, snapshot.format(), current);
         Map<String, String> after = digest(
                 file,
                 snapshot.format(),
@@ -128,8 +141,7 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
         String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
         // An earlier value of the same key stays, because the instances may yet refuse this release.
         List<Entry> entries = snapshot.view().get(key(file)).stream()
-                .flatMap(stored -> decode(stored).entries.stream())
-                .filter(each -> isIn(each, before))
+                .flatMap(stored -> decode(snapshot.view(), stored).findCurrent(snapshot.format(), current).stream())
                 .collect(Collectors.toCollection(ArrayList::new));
         for (String key : changed) {
             entries.removeIf(each -> each.key.equals(key) && isIn(each, after));
@@ -161,10 +173,16 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
     }
 
     private static Map<String, String> digest(Coordinate file, Format format, @Nullable Bytes content) {
+        return digest(file, format, content, (key, value) -> value);
+    }
+
+    private static Map<String, String> digest(
+            Coordinate file, Format format, @Nullable Bytes content, BinaryOperator<String> values) {
         Map<String, String> digests = new TreeMap<>();
         if (content == null) return digests;
         ProfileKeys.read(file.file(), format, content, NodeLimits.parsing())
-                .ifPresent(keys -> keys.forEach((key, value) -> digests.put(key, Digests.sha256(Bytes.utf8(value)))));
+                .ifPresent(keys -> keys.forEach(
+                        (key, value) -> digests.put(key, Digests.sha256(Bytes.utf8(values.apply(key, value))))));
         digests.put(file.file(), Digests.sha256(content));
         return digests;
     }
@@ -173,10 +191,13 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
         return entry.digest.equals(digests.getOrDefault(entry.key, ""));
     }
 
-    /** Returns the values that are still current. A null content means that the file does not exist. */
+    /** Returns the values that are still current, or that only tuning has changed. A null content means that the file does not exist. */
     public List<Entry> findCurrent(Format format, @Nullable Bytes current) {
         Map<String, String> digests = digest(file, format, current);
-        return entries.stream().filter(each -> isIn(each, digests)).toList();
+        Map<String, String> untuned = digest(file, format, current, declared);
+        return entries.stream()
+                .filter(each -> isIn(each, digests) || isIn(each, untuned))
+                .toList();
     }
 
     /** Returns the current values at which a pipeline stops. It passes a secret, whose value stays on the server. */
@@ -198,8 +219,9 @@ public record EmergencyValues(Coordinate file, List<Entry> entries, @Nullable St
     public Optional<String> checkUndo(
             Format format, @Nullable Bytes current, Bytes next, List<String> allowed, CompatibilityLevel level) {
         Map<String, String> wanted = digest(file, format, next);
+        Map<String, String> present = digest(file, format, current);
         List<Entry> undone = findCurrent(format, current).stream()
-                .filter(each -> !isIn(each, wanted))
+                .filter(each -> !isIn(each, wanted) && !Objects.equals(wanted.get(each.key), present.get(each.key)))
                 .toList();
         if (undone.isEmpty()) return Optional.empty();
         List<Entry> refused = undone.stream()

@@ -237,8 +237,7 @@ final class RolloutIT {
     @DisplayName("a change of several files comes in force as one, and goes back as one, deletions too")
     void changeOfSeveralFiles_comesAndGoesAsOne() throws Exception {
         call("PUT", "/api/v1/envs/prod/apps/orders/files/old.yaml", "o: 1\n");
-        long base =
-                call("GET", FILE + "/releases", "").at("/releases/0/release").asLong();
+        long base = call("GET", FILE + "/releases", "").path("current").asLong();
         String changes = "/api/v1/envs/prod/changes";
         String edit = "{\"application\":\"orders\",\"file\":\"";
         String id = call(

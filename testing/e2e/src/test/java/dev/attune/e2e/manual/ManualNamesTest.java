@@ -178,7 +178,7 @@ final class ManualNamesTest {
         for (Path each : SourceTree.find("main", ""))
             for (String name : all(Pattern.compile("\"(ATTUNE_[A-Z_]+)\""), Files.readString(each))) read.add(name);
         // Only the demo and the tests use these.
-        read.removeIf(each -> each.startsWith("ATTUNE_DEMO_") || each.equals("ATTUNE_BROWSER"));
+        read.removeIf(each -> each.matches("ATTUNE_(DEMO_.*|BROWSER|SHORT_RUN)"));
 
         assertThat(settings(each -> each.startsWith("ATTUNE_")))
                 .as("environment variables in docs/reference/settings.md")

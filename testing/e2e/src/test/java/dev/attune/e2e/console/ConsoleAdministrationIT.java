@@ -186,21 +186,21 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
     @Test
     void outdatedRequest_cannotBeReleased_andItsRevisionLinksToTheRejection() throws Exception {
-        // Both edits change a comment, which only the console can merge.
-        server.put("reviewed", "shop", "a.properties", "a=0\nb=1\nc=1\n");
-        server.put("reviewed", "shop", "a.properties", "a=0\nb=1\n# note\nc=1\n");
+        // The file has no keys, so only the console can merge its lines.
+        server.put("reviewed", "shop", "a.txt", "a=0\nb=1\nc=1\n");
+        server.put("reviewed", "shop", "a.txt", "a=0\nb=1\n# note\nc=1\n");
         api("PUT", "envs/reviewed/settings", "{\"approvals\": 1}");
         String author = createPublisher("ci");
         String request =
                 """
-                {"message": "spring sale", "edits": [{"application": "shop", "file": "a.properties", "base": 2, "text": "# sale\\na=2\\nb=1\\n# note\\nc=1\\n"}]}""";
+                {"message": "spring sale", "edits": [{"application": "shop", "file": "a.txt", "base": 2, "text": "# sale\\na=2\\nb=1\\n# note\\nc=1\\n"}]}""";
         String id =
                 api(author, "POST", "envs/reviewed/changes", request).path("id").asText();
         api(author, "POST", "envs/reviewed/changes/" + id + "/submit", "");
         browser.open("envs/reviewed/changes/" + id);
         browser.activateByKeyboard("Approve");
         browser.sees("Ready to release");
-        api("POST", "envs/reviewed/apps/shop/files/a.properties/rollback?to=1", "");
+        api("POST", "envs/reviewed/apps/shop/files/a.txt/rollback?to=1", "");
         browser.sees("spring sale Outdated");
         browser.assertBlocked("Release…", "cannot be merged");
 

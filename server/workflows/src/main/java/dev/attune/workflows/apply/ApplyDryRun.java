@@ -7,7 +7,6 @@ import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.ValidChange;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.SettingsEdit;
-import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.AttuneException;
@@ -15,7 +14,10 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.keyspace.TxnWriter;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
@@ -71,9 +73,10 @@ final class ApplyDryRun {
 
     private void endRollouts(Coordinate file) {
         preparer.findPointerAfterStops(file).ifPresent(pointer -> {
-            Operation put = Operation.Put.of(FileKeys.pointer(file), pointer.encode());
-            Futures.await(
-                    keyspace.write(new Command.Mutate(null, new Operation.Txn(List.of(), List.of(put), List.of()))));
+            List<Operation> writes = new Transactions(new KeyspaceClient(keyspace))
+                    .read(ReadLevel.STALE, view -> StoredPointers.planMove(view, file, pointer, metadata.timeMillis())
+                            .writes());
+            Futures.await(keyspace.write(new Command.Mutate(null, new Operation.Txn(List.of(), writes, List.of()))));
         });
     }
 

@@ -20,6 +20,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -37,17 +38,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /** Moves rollouts on by hand: the real coordinator and the real transactions, with instances that answer at once. */
 public final class SteppedRollouts {
     private final KeyspaceClient reads;
     private final Clock clock;
     private final TransitionWriter writer;
+    private BiFunction<Rollout, Transition, Transition> placement = (rollout, transition) -> transition;
 
     public SteppedRollouts(KeyspaceClient reads, Audit audit, Clock clock) {
         this.reads = reads;
         this.clock = clock;
         this.writer = new TransitionWriter(reads, audit, clock, new RolloutMetrics(), record -> Set.of());
+    }
+
+    /** Keeps the instances whose canary rule overrides a rollout out of its stages, as the controller does. */
+    public SteppedRollouts choosingCanariesFrom(InstanceDirectory instances) {
+        placement = new Enrolment(reads, instances)::deferOverridden;
+        return this;
     }
 
     /**
@@ -66,7 +75,8 @@ public final class SteppedRollouts {
                 Rollout rollout = rollout(each);
                 Optional<Transition> next = Coordinator.step(rollout, around(record));
                 if (next.isPresent())
-                    moved |= writer.execute(rollout, next.get(), "rollout").succeeded();
+                    moved |= writer.execute(rollout, placement.apply(rollout, next.get()), "rollout")
+                            .succeeded();
             }
         }
     }

@@ -26,6 +26,7 @@ import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.TimeRollbackRoutes;
 import dev.attune.services.changes.TimeRollbackService;
+import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -45,6 +46,8 @@ import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.ApplyRoutes;
 import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.UndoRoutes;
+import dev.attune.workflows.history.UndoService;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -63,18 +66,19 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The real services and their routes on an in-memory store. Time, rollouts and the policy move only when they are told to. */
 final class InMemoryNode {
     static final String ENVIRONMENT = "prod";
+    static final long START_MILLIS = 1_800_000_000_000L;
     static final Principal OPERATOR = new Principal("operator", Optional.of(Role.ADMIN), "operator");
 
     private static final PolicyTexts POLICY_TEXTS = new PolicyTexts();
 
     private final RouteTable routes = new RouteTable();
-    final AtomicLong millis = new AtomicLong(1_800_000_000_000L);
+    final AtomicLong millis = new AtomicLong(START_MILLIS);
     final Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(millis.get())).withZone(ZoneOffset.UTC);
     private final StoreKeyspace keyspace = StoreKeyspace.onCallingThreads();
     private final KeyspaceClient store = new KeyspaceClient(keyspace);
     private final Audit audit = new Audit(clock);
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
-    final SteppedRollouts rollouts = new SteppedRollouts(store, audit, clock);
+    final SteppedRollouts rollouts = new SteppedRollouts(store, audit, clock).choosingCanariesFrom(directory);
     final SteppedPolicy policy;
 
     final HistoryService history;
@@ -121,6 +125,7 @@ final class InMemoryNode {
         SteppedRollouts.mountRoutes(parts, routes);
         new ChangeRoutes(changes).mount(routes);
         new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);
+        new UndoRoutes(new UndoService(store, files.pipeline(), changes, parts.rollouts(), audit)).mount(routes);
         new ApplyRoutes(new ApplyService(
                         keyspace,
                         other -> createFileServices(other).pipeline(),
@@ -209,6 +214,11 @@ final class InMemoryNode {
                 .release()
                 .text()
                 .toUtf8();
+    }
+
+    int readDeclared(Key key, int current) {
+        return Integer.parseInt(
+                DeclaredValues.findDeclared(store, locate(key.app), key.toString(), Integer.toString(current)));
     }
 
     String decrypt(String password) {

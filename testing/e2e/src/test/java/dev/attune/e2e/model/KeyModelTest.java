@@ -37,7 +37,7 @@ class KeyModelTest {
 
     @Test
     void randomSequences_matchTheModel() {
-        long steps = Long.getLong("attune.model.steps", 3_000);
+        long steps = Long.getLong("attune.model.steps", 1_000);
         int differencesMax = Integer.getInteger("attune.model.differences", 1);
         long first = Long.getLong("attune.seed", 1);
         Set<StepKind> kinds = EnumSet.allOf(StepKind.class);

@@ -14,7 +14,6 @@ final class Layers {
     final List<Write> rollouts = new ArrayList<>();
     Content declared = Content.FIRST;
     private final Map<Key, Integer> tuned = new EnumMap<>(Key.class);
-    private int lastOfPolicy;
 
     Content contentOf(Instance instance) {
         Content content = stable();
@@ -50,16 +49,19 @@ final class Layers {
     Outcome tune(int value) {
         if (rollouts.stream().anyMatch(rollout -> rollout.changes.containsKey(Key.POOL))
                 || stable().get(Key.POOL) == value) return Outcome.UNCHANGED;
-        lastOfPolicy = value;
+
         tuned.put(Key.POOL, value);
         return Outcome.DONE;
     }
 
-    /** Makes a value that a rollback has restored a tuned one again, unless the policy has moved on. */
+    /** Returns whether the policy has set the key, and nobody has declared it since. */
+    boolean isSetByPolicy(Key key) {
+        return tuned.containsKey(key);
+    }
+
     void restoreTuning(Snapshot then) {
-        if (!then.isTuned(Key.POOL) || then.stable().get(Key.POOL) != lastOfPolicy) return;
         declare(Map.of(Key.POOL, then.declared().get(Key.POOL)));
-        tuned.put(Key.POOL, lastOfPolicy);
+        tuned.put(Key.POOL, then.stable().get(Key.POOL));
     }
 
     void declare(Map<Key, Integer> values) {

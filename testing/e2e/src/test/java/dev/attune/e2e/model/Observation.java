@@ -7,11 +7,13 @@ import java.util.Set;
 /**
  * What the product shows after a step.
  *
+ * @param declaredPool the value to which the policy would return
  * @param canaries the instances that a rollout has reached, if the step started one
  * @param rows the rows of the history that the step can have added or changed
  */
-record Observation(Response response, Map<Instance, Content> served, Set<Instance> canaries, List<Row> rows) {
-    static final Observation NONE = new Observation(Response.OK, Map.of(), Set.of(), List.of());
+record Observation(
+        Response response, Map<Instance, Content> served, int declaredPool, Set<Instance> canaries, List<Row> rows) {
+    static final Observation NONE = new Observation(Response.OK, Map.of(), 0, Set.of(), List.of());
 
     /** Returns a content with the order in which the stable versions now have their keys. */
     Content stableOrder(Layers layers) {
@@ -23,5 +25,5 @@ record Observation(Response response, Map<Instance, Content> served, Set<Instanc
     }
 
     /** A row of the history, with the number of the step that wrote it and the keys that it lists. */
-    record Row(int step, Write.State state, Set<Key> keys) {}
+    record Row(int step, Write.State state, Set<Key> keys, boolean undone) {}
 }

@@ -60,7 +60,12 @@ final class ProductDriver {
         Map<App, Long> releases = new EnumMap<>(App.class);
         for (App app : App.ALL) releases.put(app, node.readPointer(app).stable());
         before.put(step.number(), new Moment(node.clock.instant(), releases));
-        return observer.observe(step, execute(step, text), start);
+        Response response = execute(step, text);
+        // A rollback can mark any earlier row as undone.
+        return observer.observe(
+                step,
+                response,
+                step.kind().rollsBack() && response.succeeded() ? InMemoryNode.START_MILLIS + 1 : start);
     }
 
     private Response execute(Step step, Content text) throws Exception {

@@ -22,12 +22,13 @@ import java.util.stream.Collectors;
 
 /** Reads what the instances get and what the history says, and remembers the releases and rows that later steps name. */
 final class ProductObserver {
-    private static final Pattern STEP = Pattern.compile("step-(\\d+)");
+
     private static final Pattern LINE = Pattern.compile("(\\w+)(?:: |=)([\"']?(.+?)[\"']?)");
 
     private final InMemoryNode node;
     private final Map<Map.Entry<App, Long>, Content> releases = new HashMap<>();
     private final Map<String, Integer> passwords = new HashMap<>();
+    private final Map<Long, Integer> stepsByRevision = new HashMap<>();
     private final NavigableMap<Integer, HistoryPage.Write> rows = new TreeMap<>();
     private final Map<Integer, String> ciphertexts = new HashMap<>();
 
@@ -36,10 +37,11 @@ final class ProductObserver {
     }
 
     Observation observe(Step step, Response response, long sinceMillis) {
-        List<Observation.Row> history = readHistory(sinceMillis);
+        List<Observation.Row> history = readHistory(step, sinceMillis);
         return new Observation(
                 response,
                 readServed(),
+                readDeclaredPool(),
                 findRow(step.number())
                         .map(row -> row.origin().rollout())
                         .map(this::readCanaries)
@@ -53,11 +55,18 @@ final class ProductObserver {
         for (Instance instance : Instance.values()) {
             App app = instance.app;
             long release = pointers.computeIfAbsent(app, node::readPointer).releaseFor(InMemoryNode.describe(instance));
-            served.put(
-                    instance,
-                    releases.computeIfAbsent(Map.entry(app, release), any -> parse(node.readText(app, release))));
+            served.put(instance, read(app, release));
         }
         return served;
+    }
+
+    private int readDeclaredPool() {
+        return node.readDeclared(
+                Key.POOL, read(App.SHOP, node.readPointer(App.SHOP).stable()).get(Key.POOL));
+    }
+
+    private Content read(App app, long release) {
+        return releases.computeIfAbsent(Map.entry(app, release), any -> parse(node.readText(app, release)));
     }
 
     /** Is stricter than the product's parsers, so that it notices a key that a merge has left twice. */
@@ -85,20 +94,20 @@ final class ProductObserver {
         return content.format(app, ciphertexts.getOrDefault(password, "\"{secret}" + password + "\""));
     }
 
-    List<Observation.Row> readHistory(long sinceMillis) {
+    /** A row that is new belongs to the current step. */
+    private List<Observation.Row> readHistory(Step current, long sinceMillis) {
         HistoryQuery query = new HistoryQuery(InMemoryNode.ENVIRONMENT, "", "", "", sinceMillis, Long.MAX_VALUE, 200);
         List<Observation.Row> found = new ArrayList<>();
         for (HistoryPage.Write row :
                 node.history.list(InMemoryNode.OPERATOR, query).writes()) {
-            Matcher message = STEP.matcher(row.message());
-            if (!message.find()) continue;
-            int step = Integer.parseInt(message.group(1));
+            if (row.files().get(0).action().equals("tuning")) continue;
+            int step = stepsByRevision.computeIfAbsent(row.revision(), any -> current.number());
             Set<Key> keys = EnumSet.noneOf(Key.class);
             for (HistoryPage.File file : row.files())
                 ApiValues.orEmpty(file.keys()).forEach(key -> keys.add(Words.parse(Key.class, key.key())));
             rows.put(step, row);
             found.add(new Observation.Row(
-                    step, Words.parse(Write.State.class, row.result().outcome()), keys));
+                    step, Words.parse(Write.State.class, row.result().outcome()), keys, row.undone() != null));
         }
         return found;
     }

@@ -10,11 +10,18 @@ final class Protection {
     private final Set<Key> protectedKeys = EnumSet.noneOf(Key.class);
     private final Set<Map.Entry<Key, Integer>> stopped = new HashSet<>();
 
-    /** Any other change of a key ends its protection. */
+    private final Set<Map.Entry<Key, Integer>> onceProtected = new HashSet<>();
+
+    /** A {@code set} protects its key even if that has the value already. Any other change of a key ends its protection. */
     void noteRelease(Write write) {
-        protectedKeys.removeAll(write.changes.keySet());
-        if (write.step.has(Flag.EMERGENCY) || write.step.kind().rollsBack())
-            protectedKeys.addAll(write.values.keySet());
+        Content declared = write.before.declared();
+        protectedKeys.removeAll(
+                declared.diff(declared.with(write.values), App.ALL).keySet());
+        if (write.step.has(Flag.EMERGENCY) || write.step.kind().rollsBack()) {
+            Map<Key, Integer> values = write.step.kind() == StepKind.SET ? write.values : write.changes;
+            protectedKeys.addAll(values.keySet());
+            values.forEach((key, value) -> onceProtected.add(Map.entry(key, value)));
+        }
     }
 
     void noteStop(Write rollout) {
@@ -24,6 +31,14 @@ final class Protection {
     boolean refuses(Write ofSource) {
         return ofSource.changesAnyOf(protectedKeys)
                 || ofSource.changes.entrySet().stream().anyMatch(stopped::contains);
+    }
+
+    /** Returns whether a source changes a key that has left a protected value and has got it again. */
+    boolean replacesRevivedValue(Write ofSource) {
+        return ofSource.reverse(App.ALL).entrySet().stream().anyMatch(onceProtected::contains)
+                || ofSource.changes.keySet().stream()
+                        .anyMatch(key -> onceProtected.contains(
+                                Map.entry(key, ofSource.before.declared().get(key))));
     }
 
     /** Ends the protection of the values that a source has caught up with. */

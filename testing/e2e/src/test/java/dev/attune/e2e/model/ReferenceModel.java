@@ -91,7 +91,7 @@ final class ReferenceModel {
         Optional<Write> rollout = layers.findRollout(step.app());
         // Writing the current text again can only be meant against the rollout.
         if (step.kind() == StepKind.PUT && write.apps.isEmpty() && rollout.isPresent()) {
-            if (step.has(Flag.EMERGENCY)) writes.stop(rollout.get());
+            if (step.has(Flag.EMERGENCY)) writes.stopBy(write, rollout.get());
             else if (writes.listReleased(step.app(), rollout.get().time).isEmpty()) return Outcome.HELD_BY_ROLLOUT;
         }
         return writes.release(write, text, step.has(Flag.EMERGENCY));

@@ -11,22 +11,30 @@ final class Shrinker {
     private Shrinker() {}
 
     static Difference shrink(Difference found, Function<List<Step>, Optional<Difference>> run) {
-        for (List<Step> candidate : listSimpler(found.steps())) {
-            Optional<Difference> smaller = run.apply(candidate);
-            if (smaller.isPresent()) return shrink(smaller.get(), run);
+        if (found.steps().isEmpty()) return found;
+        Difference best = found;
+        for (StepKind kind : StepKind.values()) {
+            List<Step> steps = best.steps();
+            Step last = steps.get(steps.size() - 1);
+            List<Step> without = steps.stream()
+                    .filter(step -> step.kind() != kind || step.equals(last))
+                    .toList();
+            if (without.size() < steps.size()) best = run.apply(without).orElse(best);
         }
-        return found;
+        for (int i = best.steps().size() - 1;
+                i >= 0;
+                i = Math.min(i, best.steps().size()) - 1) best = simplify(best, i, run);
+        return best.steps().equals(found.steps()) ? best : shrink(best, run);
     }
 
-    /** Returns the largest cuts first. */
-    private static List<List<Step>> listSimpler(List<Step> steps) {
-        List<List<Step>> candidates = new ArrayList<>();
-        for (int length = steps.size() / 2; length > 0; length /= 2)
-            for (int from = 0; from + length < steps.size(); from += length)
-                candidates.add(replace(steps, from, length, List.of()));
-        for (int i = 0; i < steps.size(); i++)
-            for (Step simpler : listSimpler(steps.get(i))) candidates.add(replace(steps, i, 1, List.of(simpler)));
-        return candidates;
+    private static Difference simplify(Difference found, int index, Function<List<Step>, Optional<Difference>> run) {
+        List<Step> steps = found.steps();
+        return Stream.concat(
+                        Stream.of(List.<Step>of()),
+                        listSimpler(steps.get(index)).stream().map(List::of))
+                .flatMap(replacement -> run.apply(replace(steps, index, replacement)).stream())
+                .findFirst()
+                .orElse(found);
     }
 
     private static List<Step> listSimpler(Step step) {
@@ -38,10 +46,10 @@ final class Shrinker {
                 .toList();
     }
 
-    private static List<Step> replace(List<Step> steps, int from, int length, List<Step> replacement) {
-        List<Step> result = new ArrayList<>(steps.subList(0, from));
+    private static List<Step> replace(List<Step> steps, int index, List<Step> replacement) {
+        List<Step> result = new ArrayList<>(steps.subList(0, index));
         result.addAll(replacement);
-        result.addAll(steps.subList(from + length, steps.size()));
+        result.addAll(steps.subList(index + 1, steps.size()));
         return result;
     }
 }

@@ -49,10 +49,23 @@ final class SourceModel {
         obsolete.forEach(writes::withdraw);
         Content wanted = withoutRunningRollouts();
         Write write = writes.plan(step, App.ALL, wanted);
-        if (writes.protection.refuses(write) && !step.has(Flag.OVERRULE)) return Outcome.STAYS_STOPPED;
+        if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
         Outcome outcome = release(write, wanted);
+        if (layers.snapshot().isTuned(Key.POOL)
+                && head.get(Key.POOL) == Key.TUNED
+                && writes.allow(
+                        "the source declares the tuned value before its change is released",
+                        writes.observed.declaredPool() == Key.TUNED)) layers.declare(Map.of(Key.POOL, Key.TUNED));
         if (outcome.succeeds) for (App app : App.ALL) writes.protection.noteApplied(write, app);
         return outcome == Outcome.UNCHANGED && !obsolete.isEmpty() ? Outcome.STOPS_ROLLOUT : outcome;
+    }
+
+    private boolean isProtected(Write write) {
+        return writes.protection.refuses(write)
+                || (writes.protection.replacesRevivedValue(write)
+                        && writes.allow(
+                                "refused: the source replaces a value that was protected before",
+                                writes.observed.response().text().contains("would undo")));
     }
 
     /** Returns the source without the values that are rolling out. */

@@ -73,7 +73,7 @@ record Step(
         return content.with(edit).startingWith(top);
     }
 
-    /** Returns the message of the step's write, by which its row in the history is recognized. */
+    /** Returns the message of the step's write. */
     String message() {
         return "step-" + number;
     }

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the product with the model after a step. */
 final class StepChecker {
@@ -19,6 +21,8 @@ final class StepChecker {
     Optional<String> compare(Outcome expected, Observation actual) {
         return compareResult(expected, actual.response())
                 .or(() -> compareValues(actual.served()))
+                .or(() -> compareDeclared(actual.declaredPool()))
+                .or(this::checkCanaries)
                 .or(() -> model.order.compare(actual.served()))
                 .or(() -> compareHistory(actual.rows()));
     }
@@ -39,6 +43,35 @@ final class StepChecker {
         return Optional.empty();
     }
 
+    private Optional<String> compareDeclared(int actual) {
+        int expected = model.layers.declared.get(Key.POOL);
+        return actual == expected
+                ? Optional.empty()
+                : Optional.of("declared: pool=" + actual + " (expected: " + expected + ")");
+    }
+
+    /** The product chooses the canary, but must choose one that really gets the values. */
+    private Optional<String> checkCanaries() {
+        for (Write rollout : model.layers.rollouts)
+            if (rollout.audience.size() != 1
+                    || !rollout.audience.stream()
+                            .allMatch(canary -> model.layers.contentOf(canary).has(rollout.changes)))
+                return Optional.of(
+                        "canaries: " + rollout.audience + " (expected: one that gets " + rollout.changes + ")");
+        return Optional.empty();
+    }
+
+    /** A row may also list the keys of a rollout that its write has stopped in another file. */
+    private static boolean matches(Observation.@Nullable Row row, Write write) {
+        return row != null
+                && row.state() == write.state
+                && row.undone() == write.isUndone()
+                && row.keys().stream()
+                        .filter(key -> write.apps.contains(key.app))
+                        .collect(Collectors.toSet())
+                        .equals(write.changes.keySet());
+    }
+
     private Optional<String> compareHistory(List<Observation.Row> changed) {
         changed.forEach(row -> rows.put(row.step(), row));
         if (changed.stream().map(Observation.Row::step).distinct().count() < changed.size())
@@ -48,8 +81,9 @@ final class StepChecker {
                 return Optional.of("history: " + row + " (expected: no row)");
         for (Write write : model.history) {
             Observation.Row row = rows.get(write.step.number());
-            Observation.Row expected = new Observation.Row(write.step.number(), write.state, write.changes.keySet());
-            if (!write.changes.isEmpty() && write.step.kind() != StepKind.CANARY_SET && !expected.equals(row))
+            Observation.Row expected =
+                    new Observation.Row(write.step.number(), write.state, write.changes.keySet(), write.isUndone());
+            if (!write.changes.isEmpty() && write.step.kind() != StepKind.CANARY_SET && !matches(row, write))
                 return Optional.of("history: " + row + " (expected: " + expected + ")");
         }
         return Optional.empty();

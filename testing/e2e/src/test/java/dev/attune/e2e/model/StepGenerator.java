@@ -78,7 +78,8 @@ final class StepGenerator {
     /** Prefers recent steps. */
     private String drawTarget(StepKind... kinds) {
         for (int number = steps.size(); number > 1; number--)
-            if (List.of(kinds).contains(steps.get(number - 1).kind()) && chance(40)) return "@" + number;
+            if (List.of(kinds).contains(steps.get(number - 1).kind())
+                    && chance(kinds.length == StepKind.values().length ? 20 : 50)) return "@" + number;
         return "@1";
     }
 

@@ -2,18 +2,19 @@ package dev.attune.e2e.model;
 
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The model of undoing one write, and of going back to a release or a time. */
 final class UndoModel {
     private final WriteModel writes;
     private final Layers layers;
-    private final Map<Integer, Snapshot> beforeSteps = new HashMap<>();
+    private final NavigableMap<Integer, Snapshot> beforeSteps = new TreeMap<>();
 
     UndoModel(WriteModel writes) {
         this.writes = writes;
@@ -26,21 +27,36 @@ final class UndoModel {
 
     /** Returns the write that a rollback without a number undoes. */
     Optional<Write> findLast(App app) {
-        return writes.findLast(write -> write.state != Write.State.ROLLED_BACK && write.apps.contains(app));
+        return writes.findLast(write ->
+                write.state != Write.State.ROLLED_BACK && (write.apps.contains(app) || write.stoppedIn.contains(app)));
     }
 
     /** Reverses all keys of a write, unless one of them has changed since. */
     Outcome undo(Step step, Write write) {
         if (write.state == Write.State.IN_PROGRESS) return writes.stop(write);
+        if (step.kind() == StepKind.UNDO_REQUEST
+                && write.apps.isEmpty()
+                && writes.allow(
+                        "the rollback of a request that changed no file succeeds without an effect",
+                        writes.observed.response().succeeded()))
+            return writes.release(new Write(step, Set.of(), Map.of(), layers.snapshot()), false);
         if (!write.isReleased() || write.apps.isEmpty()) return Outcome.NOTHING_TO_DO;
-        if (!layers.declared.has(write.changes)) return Outcome.CHANGED_SINCE;
-        if (write.changes.isEmpty() && writes.mayRefuse("the undo of a write that only moved keys"))
-            return Outcome.NOTHING_TO_DO;
+        // A rollback may have restored a tuned value.
+        if (!layers.declared.has(write.changes)
+                && !(write.step.kind().rollsBack() && layers.stable().has(write.changes))) return Outcome.CHANGED_SINCE;
+
         Write undo = writes.plan(step, write.apps, write.reverse(write.apps), writes.observed.stableOrder(layers));
-        Outcome outcome = release(undo, write.before, List.of());
+        if (undo.changes.isEmpty() && writes.mayRefuse("a rollback that changes no value"))
+            return Outcome.NOTHING_TO_DO;
+        if (step.kind() == StepKind.UNDO_ROLLOUT
+                && !writes.listHolding(undo).isEmpty()
+                && writes.mayRefuse("the rollback of a rollout whose keys another one holds"))
+            return Outcome.HELD_BY_ROLLOUT;
+        boolean last = write.apps.stream().allMatch(app -> reversesLastWrite(undo, app));
+        Outcome outcome = release(undo, write.before, last, List.of());
         if (outcome.succeeds) {
             writes.order.undo(write);
-            write.undoneBy.put(undo, write.apps);
+            write.undoneBy.put(undo, undo.apps);
         }
         return outcome;
     }
@@ -52,12 +68,17 @@ final class UndoModel {
         if (step.kind() == StepKind.ROLLBACK_TO && !step.has(Flag.SECRETS))
             wanted = wanted.with(Map.of(Key.PASSWORD, findRotatedPassword(step.target())));
         Map<Key, Integer> values = layers.declared.diff(wanted, apps);
-        values.replaceAll((key, value) -> then.isTuned(key) ? then.stable().get(key) : value);
+        // Tuning stays, unless somebody has declared the key since.
+        if (apps.contains(App.SHOP)
+                && then.isTuned(Key.POOL)
+                && (values.containsKey(Key.POOL) || !layers.isSetByPolicy(Key.POOL)))
+            values.put(Key.POOL, then.stable().get(Key.POOL));
         Write rollback = writes.plan(step, apps, values, wanted);
         List<Write> later = layers.listRollouts(rollout -> rollout.writesAnyOf(apps) && beganLater(rollout, step));
-        if (rollback.apps.isEmpty() && later.isEmpty() && writes.mayRefuse("a rollback that changes nothing"))
+        if (rollback.apps.isEmpty() && later.isEmpty() && writes.mayRefuse("a rollback that changes no value"))
             return Outcome.NOTHING_TO_DO;
-        Outcome outcome = release(rollback, then, later);
+        Outcome outcome =
+                release(rollback, then, rollback.apps.stream().allMatch(app -> isPreviousText(then, app)), later);
         if (outcome.succeeds) {
             writes.order.write(rollback.apps, wanted);
             for (App app : rollback.apps) markUndone(rollback, app);
@@ -65,15 +86,19 @@ final class UndoModel {
         return outcome;
     }
 
-    private Outcome release(Write rollback, Snapshot restored, List<Write> toStop) {
-        boolean urgent = rollback.step.has(Flag.EMERGENCY)
-                || rollback.apps.stream().allMatch(app -> reversesLastWrite(rollback, app));
+    /** @param last whether it only takes back the last write of each file, which needs no approval */
+    private Outcome release(Write rollback, Snapshot restored, boolean last, List<Write> toStop) {
+        boolean urgent = last || rollback.step.has(Flag.EMERGENCY);
         if (!urgent && writes.needsApprovals) return Outcome.NEEDS_APPROVAL;
         if (!urgent && !toStop.containsAll(writes.listHolding(rollback))) return Outcome.HELD_BY_ROLLOUT;
-        toStop.forEach(writes::stop);
+        toStop.forEach(rollout -> writes.stopBy(rollback, rollout));
         Outcome outcome = writes.release(rollback, urgent);
-        if (rollback.values.containsKey(Key.POOL)) layers.restoreTuning(restored);
-        return toStop.isEmpty() ? outcome : Outcome.STOPS_ROLLOUT;
+        if (rollback.values.containsKey(Key.POOL)
+                && restored.isTuned(Key.POOL)
+                && !writes.allow(
+                        "a tuned value that a rollback restores becomes the declared one",
+                        writes.observed.declaredPool() == Key.TUNED)) layers.restoreTuning(restored);
+        return outcome;
     }
 
     private boolean reversesLastWrite(Write rollback, App app) {
@@ -85,11 +110,20 @@ final class UndoModel {
                         .isPresent();
     }
 
+    private boolean isPreviousText(Snapshot then, App app) {
+        Snapshot now = layers.snapshot();
+        return beforeSteps.descendingMap().values().stream()
+                .filter(each -> !each.hasSameText(now, app))
+                .limit(1)
+                .anyMatch(previous -> previous.hasSameText(then, app));
+    }
+
     /** A release is older than a rollout unless a write made it while that was running. */
     private boolean beganLater(Write rollout, Step rollback) {
-        if (rollback.kind() == StepKind.ROLLBACK_TO) return rollout.time >= rollback.target();
-        return writes.listReleased(rollback.app(), rollout.time).stream()
-                .noneMatch(write -> write.time < rollback.target());
+        if (rollout.time >= rollback.target()) return true;
+        return rollback.kind() == StepKind.ROLLBACK
+                && beforeSteps.subMap(rollout.time, true, rollback.target(), true).values().stream()
+                        .allMatch(each -> each.hasSameText(rollout.before, rollback.app()));
     }
 
     /** Returns the password as rotations have left it. A write that also changed other keys is no rotation. */

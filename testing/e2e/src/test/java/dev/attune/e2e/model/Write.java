@@ -1,6 +1,7 @@
 package dev.attune.e2e.model;
 
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,12 @@ final class Write {
     final Snapshot before;
     /** The rollbacks that took it back, in one or all of its files. */
     final Map<Write, Set<App>> undoneBy = new HashMap<>();
+
+    /** The files in which it has stopped a rollout. */
+    final Set<App> stoppedIn = EnumSet.noneOf(App.class);
+
+    /** The files that its command names, changed or not. */
+    Set<App> addressed = Set.of();
 
     State state = State.RELEASED;
     /** The number of the step in which it took effect. */
@@ -51,7 +58,11 @@ final class Write {
         return state == State.RELEASED && step.kind() != StepKind.CANARY_SET && step.kind() != StepKind.CANARY_DROP;
     }
 
-    boolean isUndoneIn(App app) {
+    boolean isUndone() {
+        return apps.stream().allMatch(this::isUndoneIn);
+    }
+
+    private boolean isUndoneIn(App app) {
         return undoneBy.entrySet().stream()
                 .anyMatch(
                         each -> each.getValue().contains(app) && !each.getKey().isUndoneIn(app));

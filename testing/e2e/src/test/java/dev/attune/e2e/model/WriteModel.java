@@ -1,6 +1,7 @@
 package dev.attune.e2e.model;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,13 @@ final class WriteModel {
 
     /** Accepts both a success and a refusal of this step, and returns whether the product refused it. */
     boolean mayRefuse(String situation) {
-        exceptions.accept("may be refused: " + situation);
-        return !observed.response().succeeded();
+        return allow("refused: " + situation, !observed.response().succeeded());
+    }
+
+    /** Counts an exception if the product has used it, and returns whether it has. */
+    boolean allow(String exception, boolean used) {
+        if (used) exceptions.accept(exception);
+        return used;
     }
 
     /** Returns the write of whole files, which declares only the values that differ from the declared ones. */
@@ -44,7 +50,9 @@ final class WriteModel {
         Content next = layers.stable().with(values).startingWith(text.order());
         Set<App> changed = EnumSet.noneOf(App.class);
         for (App app : apps) if (!layers.stable().describe(app).equals(next.describe(app))) changed.add(app);
-        return new Write(step, changed, values, layers.snapshot());
+        Write write = new Write(step, changed, values, layers.snapshot());
+        write.addressed = apps;
+        return write;
     }
 
     boolean lacksApproval(Step step) {
@@ -59,11 +67,11 @@ final class WriteModel {
     Outcome release(Write write, boolean urgent) {
         List<Write> holding = listHolding(write);
         if (!holding.isEmpty() && !urgent) return Outcome.HELD_BY_ROLLOUT;
-        holding.forEach(this::stop);
+        holding.forEach(rollout -> stopBy(write, rollout));
         protection.noteRelease(write);
         layers.declare(write.values);
         history.add(write);
-        if (!holding.isEmpty()) return Outcome.STOPS_ROLLOUT;
+        if (!write.stoppedIn.isEmpty()) return Outcome.STOPS_ROLLOUT;
         return write.apps.isEmpty() ? Outcome.UNCHANGED : Outcome.DONE;
     }
 
@@ -75,6 +83,11 @@ final class WriteModel {
 
     Outcome startRollout(Write write, Content text) {
         if (!layers.listRollouts(rollout -> rollout.writesAnyOf(write.apps)).isEmpty()) return Outcome.HELD_BY_ROLLOUT;
+        // A value that all instances have already is no part of the rollout.
+        Map<Key, Integer> current = new EnumMap<>(write.values);
+        current.keySet().removeAll(write.changes.keySet());
+        layers.declare(current);
+        write.values.keySet().removeAll(current.keySet());
         write.state = Write.State.IN_PROGRESS;
         write.audience = observed.canaries();
         layers.rollouts.add(write);
@@ -97,6 +110,11 @@ final class WriteModel {
         withdraw(rollout);
         protection.noteStop(rollout);
         return Outcome.STOPS_ROLLOUT;
+    }
+
+    void stopBy(Write write, Write rollout) {
+        stop(rollout);
+        rollout.apps.stream().filter(write.addressed::contains).forEach(write.stoppedIn::add);
     }
 
     void withdraw(Write rollout) {

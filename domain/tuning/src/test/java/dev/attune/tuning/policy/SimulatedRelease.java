@@ -14,6 +14,7 @@ import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -201,12 +202,13 @@ final class SimulatedRelease {
     }
 
     private String describeSetup() {
-        return "seed %d, %d instances, %.0f requests a second, %s"
-                .formatted(
-                        seed,
-                        instances,
-                        requestsPerSecond,
-                        faults.subList(Math.max(0, faults.size() - 3), faults.size()));
+        return String.format(
+                Locale.ROOT,
+                "seed %d, %d instances, %.0f requests a second, %s",
+                seed,
+                instances,
+                requestsPerSecond,
+                faults.subList(Math.max(0, faults.size() - 3), faults.size()));
     }
 
     private void report(int instance, double at) {

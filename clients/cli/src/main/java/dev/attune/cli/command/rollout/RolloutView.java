@@ -183,12 +183,9 @@ final class RolloutView {
                     .append(" … ")
                     .append(percent(check.upper()))
                     .append(')');
-        line.append(", margin ").append(percent(requireNonNullElse(check.margin(), 0.0)));
-        return line.append(", ")
-                .append(check.points())
-                .append(" points: ")
-                .append(check.reason())
-                .toString();
+        line.append(check.change() == null ? " margin " : ", margin ")
+                .append(percent(requireNonNullElse(check.margin(), 0.0)));
+        return line.append(": ").append(check.reason()).toString();
     }
 
     private static String percent(double share) {

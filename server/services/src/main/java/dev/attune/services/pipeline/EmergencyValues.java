@@ -236,7 +236,7 @@ public record EmergencyValues(
                     undone.stream().allMatch(Entry::rollback)
                             ? "undoes the rollback of " + describe(undone)
                             : "undoes the emergency release of " + describe(undone));
-        String keys = refused.size() == 1 ? refused.get(0).key : "'*'";
+        String keys = refused.size() == 1 ? refused.get(0).key : "KEY";
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 refused.stream().allMatch(Entry::rollback)

@@ -219,7 +219,7 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
                 || !level.enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY))
             return Optional.of("releases the stopped value of " + name(repeated));
         allowed.forEach(repeated::remove);
-        String keys = repeated.size() == 1 ? repeated.keySet().iterator().next() : "'*'";
+        String keys = repeated.size() == 1 ? repeated.keySet().iterator().next() : "KEY";
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 "This would release the stopped value of " + name(repeated)

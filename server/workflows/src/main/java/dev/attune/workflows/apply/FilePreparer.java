@@ -326,6 +326,8 @@ final class FilePreparer {
     /** Fails if the content undoes an emergency release or repeats a stopped value without permission. A file without an origin is only being validated. */
     private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
         List<String> warnings = new ArrayList<>();
+        // A stopped value is named first, because it is the likely cause of the rollback.
+        if (file.desired().origin() != null) checkStopped(file, format).ifPresent(warnings::add);
         EmergencyValues emergency = emergencies.get(file.file());
         if (emergency != null && file.desired().origin() != null)
             emergency
@@ -336,7 +338,6 @@ final class FilePreparer {
                             ApiValues.orEmpty(file.desired().undoEmergency()),
                             pipeline.compatibilityLevel())
                     .ifPresent(warnings::add);
-        if (file.desired().origin() != null) checkStopped(file, format).ifPresent(warnings::add);
         transfer.describeUnset().ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add("copies secrets of " + from + ": " + String.join(", ", transfer.copied()));

@@ -293,6 +293,15 @@ final class FileComparison {
         FileEdit.PutEncrypted put =
                 encryptForTarget(content.format(), transfer.content(), planSettings(content, selection));
         List<String> warnings = new ArrayList<>();
+        selection
+                .stopped
+                .checkRepeat(
+                        content.format(),
+                        to == null ? null : current,
+                        put.content(),
+                        selection.undoEmergency,
+                        selection.level)
+                .ifPresent(warnings::add);
         if (selection.emergency != null)
             selection
                     .emergency
@@ -303,15 +312,6 @@ final class FileComparison {
                             selection.undoEmergency,
                             selection.level)
                     .ifPresent(warnings::add);
-        selection
-                .stopped
-                .checkRepeat(
-                        content.format(),
-                        to == null ? null : current,
-                        put.content(),
-                        selection.undoEmergency,
-                        selection.level)
-                .ifPresent(warnings::add);
         transfer.describeUnset().ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add(

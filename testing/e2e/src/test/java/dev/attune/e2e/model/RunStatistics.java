@@ -29,7 +29,7 @@ final class RunStatistics {
         StringJoiner lines = new StringJoiner("\n").add(steps + " steps");
         outcomes.forEach((kind, counts) -> lines.add("  %-17s%s".formatted(kind, counts)));
         lines.add("Exceptions");
-        exceptions.forEach((name, count) -> lines.add("  %8d  %s".formatted(count, name)));
+        exceptions.forEach((name, count) -> lines.add("  %8s  %s".formatted(count, name)));
         return lines.toString();
     }
 }

@@ -56,7 +56,9 @@ final class SourceModel {
                 && writes.allow(
                         "the source declares the tuned value before its change is released",
                         writes.observed.declaredPool() == Key.TUNED)) layers.declare(Map.of(Key.POOL, Key.TUNED));
-        if (outcome.succeeds) for (App app : App.ALL) writes.protection.noteApplied(write, app);
+        // A request whose rollout cannot start has still shown what the source has in its files.
+        if (outcome.succeeds || writes.listHolding(write).isEmpty())
+            for (App app : outcome.succeeds ? App.ALL : write.apps) writes.protection.noteApplied(write, app);
         return outcome == Outcome.UNCHANGED && !obsolete.isEmpty() ? Outcome.STOPS_ROLLOUT : outcome;
     }
 

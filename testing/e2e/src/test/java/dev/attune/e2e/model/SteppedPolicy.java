@@ -28,7 +28,7 @@ final class SteppedPolicy implements PolicySignals {
               mode: auto
               file: app.yaml
               key: pool
-              steps: {when: 'avg(load, 30s) > 0.5', for: 0s, set: %d}
+              steps: {when: 'avg(load, 30s) > 0.5', for: 0s, set: %s}
               return: {for: 0s}
             """
                     .formatted(Key.TUNED);

@@ -28,6 +28,8 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
@@ -298,6 +300,7 @@ public final class ApplyService {
                 .filter(PreparedFile::needsChange)
                 .toList();
 
+        requireNotQueued(request, preparer, files);
         endRollouts(caller, preparer.rollouts(), files);
         Delivered<SourceChange> submitted = files.isEmpty()
                 ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
@@ -308,6 +311,17 @@ public final class ApplyService {
             declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
         }
         return submitted;
+    }
+
+    /** A file is planned without the values of its running rollout, so a queued rollout of it would revert them. An earlier CLI does not wait itself. */
+    private static void requireNotQueued(SourceChangeRequest request, FilePreparer preparer, List<PreparedFile> files) {
+        String ifBusy = request.rollout() == null ? null : request.rollout().taken();
+        if (ifBusy == null || ifBusy.equals("refuse")) return;
+        for (PreparedFile each : files)
+            if (!preparer.describeRollouts(each.file()).stream().allMatch(rollout -> rollout.obsolete()))
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        each.file() + " is in a rollout (expected: wait until it has ended, or upgrade the CLI)");
     }
 
     /** Ends the rollouts without which these files were planned. An earlier version of the CLI does not stop them itself. */

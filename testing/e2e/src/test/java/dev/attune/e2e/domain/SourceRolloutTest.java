@@ -62,6 +62,19 @@ final class SourceRolloutTest extends VotingFixture {
     }
 
     @Test
+    void refusalAfterARollbackToATime_namesTheStoppedKey() throws IOException {
+        String before = IncidentTest.markTime();
+        stage();
+        edit("size=99\nlog=debug\n");
+        apply(0, "");
+        ok("rollback " + environment + before);
+
+        assertThat(apply(2, "")).contains("stopped value of size");
+        apply(2, " --undo-rollback log");
+        awaitFleet("10 info", "10 info");
+    }
+
+    @Test
     void abortedValue_stopsLaterRuns_untilTheSourceIsCorrected() throws Exception {
         stage();
         abort();

@@ -14,6 +14,7 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceDirectory.Selection;
 import dev.attune.services.instances.InstanceQuery;
+import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -26,11 +27,13 @@ import java.util.stream.Stream;
 
 /** Finds the instances whose canary rule overrides a value of a staged rollout. A stage with them would test nothing. Thread-safe; blocks. */
 final class OverriddenInstances {
+    private final KeyspaceClient store;
     private final Transactions transactions;
     private final InstanceDirectory directory;
     private final FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
 
     OverriddenInstances(KeyspaceClient store, InstanceDirectory directory) {
+        this.store = store;
         this.transactions = new Transactions(store);
         this.directory = directory;
     }
@@ -48,7 +51,7 @@ final class OverriddenInstances {
                     .ifPresent(selected -> listReaders(List.of(file))
                             .filter(each -> selected.test(each.spec().toSpec()))
                             .forEach(each -> overridden.add(toRef(each))));
-        if (overridden.isEmpty()) return overridden;
+        if (overridden.isEmpty() || !store.supports(ClusterFeature.DEPARTURES)) return Set.of();
         List<InstanceRecord> readers = listReaders(files).toList();
         boolean anyVotes = readers.stream().anyMatch(InstanceRecord::votes);
         return readers.stream().anyMatch(each -> each.votes() == anyVotes && !overridden.contains(toRef(each)))

@@ -247,9 +247,7 @@ final class RolloutController {
 
     private void execute(Rollout rollout, Transition transition, LeaderState state) {
         state.busy = true;
-        boolean places = rules.dropsTargets();
-        onWorker(() -> writer.executeOrAbort(
-                        rollout, places ? enrolment.deferOverridden(rollout, transition) : transition))
+        onWorker(() -> writer.executeOrAbort(rollout, enrolment.deferOverridden(rollout, transition)))
                 .whenComplete((done, failure) -> onLane(state, failure, () -> {
                     // After a conflict, too, the next step waits until the watch has delivered the conflicting change.
                     state.awaited = done.revision();

@@ -20,6 +20,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.services.checks.CanaryRuleLimit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.checks.ImportSchemaChecker;
+import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
@@ -47,8 +48,10 @@ final class EditValidator {
     private final KeyspaceClient store;
     private final ContentChecker checker;
     private final RollbackHistory history;
+    private final DeclaredValues declared;
 
-    EditValidator(KeyspaceClient store, ContentChecker checker, RolloutIndexCache rollouts) {
+    EditValidator(KeyspaceClient store, ContentChecker checker, RolloutIndexCache rollouts, DeclaredValues declared) {
+        this.declared = declared;
         this.store = store;
         this.checker = checker;
         this.history = new RollbackHistory(store, rollouts, EmergencyValues::findDeleter);
@@ -252,12 +255,16 @@ final class EditValidator {
                         metadata));
     }
 
-    /** Returns whether a rule that has missed some writes nevertheless has every value that has changed since its parent. */
+    /** Returns whether a rule that has missed some writes nevertheless has every value that has changed since its parent. Tuning does not count. */
     private boolean undoesNoWrite(FileSnapshot snapshot, StoredRelease rule) {
         StoredRelease current = snapshot.readRelease(snapshot.current());
         return canariesFollow()
                 && snapshot.findRelease(rule.release().parent())
-                        .filter(parent -> !snapshot.compare(parent, current).overlaps(snapshot.compare(current, rule)))
+                        .filter(parent -> !snapshot.compare(parent, current)
+                                .intersect(KeySet.between(
+                                        snapshot.parse(parent),
+                                        declared.removeTuning(snapshot, snapshot.parse(current))))
+                                .overlaps(snapshot.compare(current, rule)))
                         .isPresent();
     }
 

@@ -93,7 +93,7 @@ public final class WritePipeline {
         this.declared = new DeclaredValues(store, policies);
         this.effects = new WriteEffects(store, declared, instances);
         this.rolloutIndex = new RolloutIndexCache(store);
-        this.validator = new EditValidator(store, checker, rolloutIndex);
+        this.validator = new EditValidator(store, checker, rolloutIndex, declared);
         this.merging = new VersionMerger.Parts(checker, validator, new RunningRollouts(store, rolloutIndex));
         this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit, store::compatibilityLevel);
     }

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs sequences of commands on the product and on the {@link ReferenceModel}. docs/internals/reliability.md lists the options. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KeyModelTest {
+    private static final int SEEDS_PER_REPORT = 50;
+
     private final SequenceRunner runner;
 
     KeyModelTest(@TempDir Path directory) throws IOException {
@@ -49,13 +51,18 @@ class KeyModelTest {
         long seed = first;
         for (; statistics.steps() < steps && seed - first < steps && differences.size() < differencesMax; seed++) {
             Optional<Difference> found = runner.run(StepGenerator.generate(seed, kinds), statistics);
-            if (found.isPresent())
-                differences.add("\nseed " + seed + ": "
-                        + Shrinker.shrink(found.get(), fewer -> runner.run(fewer, new RunStatistics())));
+            if (found.isPresent()) {
+                String shrunk = "Seed " + seed + ": "
+                        + Shrinker.shrink(found.get(), fewer -> runner.run(fewer, new RunStatistics()));
+                differences.add(shrunk);
+                System.out.println(shrunk);
+            }
+            if (seed % SEEDS_PER_REPORT == 0)
+                System.out.println(differences.size() + " differences in " + statistics.steps() + " steps");
         }
 
-        System.out.println("Seeds " + first + " to " + (seed - 1) + ": " + differences.size() + " differences in "
-                + statistics + String.join("", differences));
+        System.out.println(
+                "Seeds " + first + " to " + (seed - 1) + ": " + differences.size() + " differences in " + statistics);
         assertThat(differences).isEmpty();
         assertThat(statistics.steps()).isGreaterThanOrEqualTo(steps);
     }

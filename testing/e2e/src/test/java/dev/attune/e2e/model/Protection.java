@@ -18,7 +18,7 @@ final class Protection {
         protectedKeys.removeAll(
                 declared.diff(declared.with(write.values), App.ALL).keySet());
         if (write.step.has(Flag.EMERGENCY) || write.step.kind().rollsBack()) {
-            Map<Key, Integer> values = write.step.kind() == StepKind.SET ? write.values : write.changes;
+            Map<Key, Integer> values = write.namedValues();
             protectedKeys.addAll(values.keySet());
             values.forEach((key, value) -> onceProtected.add(Map.entry(key, value)));
         }

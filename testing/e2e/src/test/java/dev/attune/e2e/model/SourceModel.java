@@ -51,6 +51,8 @@ final class SourceModel {
         Write write = writes.plan(step, App.ALL, wanted);
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
         Outcome outcome = release(write, wanted);
+        if (!write.apps.contains(App.SHOP) && layers.findRollout(App.SHOP).isPresent())
+            writes.mayLeaveTuned(write, "a source whose file is in a rollout");
         if (layers.snapshot().isTuned(Key.POOL)
                 && head.get(Key.POOL) == Key.TUNED
                 && writes.allow(

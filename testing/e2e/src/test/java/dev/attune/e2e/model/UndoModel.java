@@ -80,6 +80,8 @@ final class UndoModel {
         Outcome outcome =
                 release(rollback, then, rollback.apps.stream().allMatch(app -> isPreviousText(then, app)), later);
         if (outcome.succeeds) {
+            if (!rollback.apps.contains(App.SHOP))
+                writes.mayLeaveTuned(rollback, "a rollback that leaves the text as it is");
             writes.order.write(rollback.apps, wanted);
             for (App app : rollback.apps) markUndone(rollback, app);
         }

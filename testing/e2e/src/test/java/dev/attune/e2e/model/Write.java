@@ -53,6 +53,11 @@ final class Write {
         return before.stable().with(changes).diff(before.stable(), in);
     }
 
+    /** Returns its changes, or the value of a {@code set} even if that is current. */
+    Map<Key, Integer> namedValues() {
+        return step.kind() == StepKind.SET ? values : changes;
+    }
+
     /** Returns whether all instances got it. */
     boolean isReleased() {
         return state == State.RELEASED && step.kind() != StepKind.CANARY_SET && step.kind() != StepKind.CANARY_DROP;

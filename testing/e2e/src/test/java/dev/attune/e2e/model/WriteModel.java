@@ -55,12 +55,20 @@ final class WriteModel {
         return write;
     }
 
+    /** Accepts that a write of the tuned value has not declared it. */
+    void mayLeaveTuned(Write write, String situation) {
+        boolean declares = write.before.isTuned(Key.POOL) && layers.declared.get(Key.POOL) == Key.TUNED;
+        if (declares && allow("the tuned value is not declared by " + situation, observed.declaredPool() != Key.TUNED))
+            layers.restoreTuning(write.before);
+    }
+
     boolean lacksApproval(Step step) {
         return needsApprovals && !step.has(Flag.EMERGENCY);
     }
 
     List<Write> listHolding(Write write) {
-        return layers.listRollouts(rollout -> rollout.changesAnyOf(write.values.keySet()));
+        Set<Key> keys = write.namedValues().keySet();
+        return layers.listRollouts(rollout -> rollout.changesAnyOf(keys));
     }
 
     /** Releases a write to all instances. Only an urgent one may set the keys of a rollout, which stops that. */

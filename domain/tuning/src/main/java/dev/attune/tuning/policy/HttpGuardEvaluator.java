@@ -113,11 +113,11 @@ record HttpGuardEvaluator(
         double relative = StrictMath.expm1(found.shift());
         String measured = GroupFigures.append(
                 describe(what, relative, guard, found.hasHistory()),
-                describeDuration(own.stream().map(InstanceShift.Observed::after), unitSeconds),
+                describeDuration(found.selectCompared(own).stream().map(InstanceShift.Observed::after), unitSeconds),
                 describeDuration(
                         baseline.isEmpty()
-                                ? own.stream().map(InstanceShift.Observed::before)
-                                : others.stream().map(InstanceShift.Observed::after),
+                                ? found.selectCompared(own).stream().map(InstanceShift.Observed::before)
+                                : found.selectCompared(others).stream().map(InstanceShift.Observed::after),
                         unitSeconds),
                 !baseline.isEmpty());
         if (found.exceeds(allowed, ALPHA)) return verdict(guard, Verdict.REGRESSION, relative, measured);
@@ -243,13 +243,22 @@ record HttpGuardEvaluator(
         // An instance that has never sent the metric, such as a worker, serves no requests.
         List<String> serving = canaries.stream().filter(requests::isSentBy).toList();
         double own = average(serving, usual);
-        double others = average(baseline, now);
+        List<String> reference = selectBaseline(requests, window[0]);
+        double others = average(reference, now);
         // A baseline that was nearly idle before would otherwise make any expectation possible.
         double scaled =
-                baseline.isEmpty() ? own : Math.min(own * others / average(baseline, usual), Math.max(own, others));
+                baseline.isEmpty() ? own : Math.min(own * others / average(reference, usual), Math.max(own, others));
         boolean history = !Double.isNaN(scaled);
         return new Completed(
                 serving.stream().mapToDouble(now).sum(), (history ? scaled : others) * serving.size(), history);
+    }
+
+    /** Leaves out the instances that missed the start of a window, unless all did. They would look like a fall in the load. */
+    private List<String> selectBaseline(StepTotals requests, long firstEndMillis) {
+        List<String> present = baseline.stream()
+                .filter(id -> requests.wasSentBefore(id, firstEndMillis))
+                .toList();
+        return present.isEmpty() ? baseline : present;
     }
 
     /** A step without a report counts as 0, because the next report includes its requests. */

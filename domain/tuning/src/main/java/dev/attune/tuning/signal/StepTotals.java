@@ -31,6 +31,11 @@ public final class StepTotals {
         return byInstance.containsKey(instance);
     }
 
+    /** Returns whether the instance first reported any of the series before this time. */
+    public boolean wasSentBefore(String instance, long millis) {
+        return byInstance.getOrDefault(instance, List.of()).stream().anyMatch(each -> each.firstAtMillis() < millis);
+    }
+
     /** Returns the longest usual time between two reports of these instances; a minute for one that has reported only once. */
     public long intervalMillis(List<String> instances) {
         return instances.stream()

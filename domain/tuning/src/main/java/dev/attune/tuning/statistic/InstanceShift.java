@@ -92,6 +92,11 @@ public record InstanceShift(double shift, double error, int freedom, int points,
                 && LogBeta.logRegularized(freedom / (freedom + t * t), freedom / 2.0, 0.5) < StrictMath.log(2 * alpha);
     }
 
+    /** Returns the instances of a group that have enough points to be part of this estimate. */
+    public List<Observed> selectCompared(List<Observed> group) {
+        return select(group, hasHistory);
+    }
+
     private static List<Observed> select(List<Observed> group, boolean history) {
         return group.stream()
                 .filter(each -> each.after.length >= POINTS_MIN && (!history || each.before.length >= POINTS_MIN))

@@ -165,12 +165,17 @@ final class RolloutView {
     static List<String> describeChecks(RolloutResponse rollout, ApiWords words) {
         List<String> lines = new ArrayList<>();
         for (var stage : orEmpty(rollout.judged())) {
-            lines.add("  stage " + stage.stage() + (words == ApiWords.VERBATIM ? " judged " : " ")
-                    + words.state(stage.judgement()) + ": " + stage.reason());
+            lines.add("  stage " + stage.stage() + " " + describeVerdict(stage, words));
             for (var application : stage.applications())
                 for (var check : application.guards()) lines.add(describeCheck(check, words));
         }
         return lines;
+    }
+
+    private static String describeVerdict(StageAssessment stage, ApiWords words) {
+        if (words == ApiWords.VERBATIM) return "judged " + stage.judgement() + ": " + stage.reason();
+        if (stage.reason().startsWith("inconclusive: ")) return stage.reason();
+        return words.state(stage.judgement()) + ": " + stage.reason();
     }
 
     private static String describeCheck(StageAssessment.Check check, ApiWords words) {

@@ -33,6 +33,26 @@ final class RolloutViewTest {
     }
 
     @Test
+    void checks_nameEachVerdictOnce() {
+        String rollout =
+                """
+                {"number": 7, "phase": "STAGE", "judged": [
+                  {"stage": 1, "judgement": "PASSED", "reason": "no guard found a problem", "applications": [
+                    {"guards": [{"guard": "errors", "verdict": "OK", "margin": 0.5, "reason": "within the margin"}]}]},
+                  {"stage": 2, "judgement": "UNDECIDED", "reason": "inconclusive: no data", "applications": []}]}
+                """;
+        var response = CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
+
+        assertThat(RolloutView.describeChecks(response, ApiWords.READABLE))
+                .containsExactly(
+                        "  stage 1 passed: no guard found a problem",
+                        "    errors       ok           margin +50.0 %: within the margin",
+                        "  stage 2 inconclusive: no data");
+        assertThat(RolloutView.describeChecks(response, ApiWords.VERBATIM))
+                .endsWith("  stage 2 judged UNDECIDED: inconclusive: no data");
+    }
+
+    @Test
     void stage_isACountOrAShareWithATime() {
         assertThat(stage("1").toString()).isEqualTo("{\"count\":1}");
         assertThat(stage("10%:60").toString()).isEqualTo("{\"percent\":10.0,\"seconds\":60.0}");

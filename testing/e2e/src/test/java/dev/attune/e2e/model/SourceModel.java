@@ -52,7 +52,7 @@ final class SourceModel {
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
         Outcome outcome = release(write, wanted);
         if (!write.apps.contains(App.SHOP) && layers.findRollout(App.SHOP).isPresent())
-            writes.mayLeaveTuned(write, "a source whose file is in a rollout");
+            writes.mayKeepDeclared(write, "a source whose file is in a rollout");
         if (layers.snapshot().isTuned(Key.POOL)
                 && head.get(Key.POOL) == Key.TUNED
                 && writes.allow(

@@ -41,9 +41,12 @@ final class UndoModel {
                         writes.observed.response().succeeded()))
             return writes.release(new Write(step, Set.of(), Map.of(), layers.snapshot()), false);
         if (!write.isReleased() || write.apps.isEmpty()) return Outcome.NOTHING_TO_DO;
-        // A rollback may have restored a tuned value.
+
         if (!layers.declared.has(write.changes)
-                && !(write.step.kind().rollsBack() && layers.stable().has(write.changes))) return Outcome.CHANGED_SINCE;
+                && !writes.allow(
+                        "a rollback is undone although its value is only a tuned one",
+                        write.step.kind().rollsBack() && layers.stable().has(write.changes)))
+            return Outcome.CHANGED_SINCE;
 
         Write undo = writes.plan(step, write.apps, write.reverse(write.apps), writes.observed.stableOrder(layers));
         if (undo.changes.isEmpty() && writes.mayRefuse("a rollback that changes no value"))
@@ -80,8 +83,7 @@ final class UndoModel {
         Outcome outcome =
                 release(rollback, then, rollback.apps.stream().allMatch(app -> isPreviousText(then, app)), later);
         if (outcome.succeeds) {
-            if (!rollback.apps.contains(App.SHOP))
-                writes.mayLeaveTuned(rollback, "a rollback that leaves the text as it is");
+
             writes.order.write(rollback.apps, wanted);
             for (App app : rollback.apps) markUndone(rollback, app);
         }
@@ -100,6 +102,7 @@ final class UndoModel {
                 && !writes.allow(
                         "a tuned value that a rollback restores becomes the declared one",
                         writes.observed.declaredPool() == Key.TUNED)) layers.restoreTuning(restored);
+        writes.mayKeepDeclared(rollback, "a rollback");
         return outcome;
     }
 

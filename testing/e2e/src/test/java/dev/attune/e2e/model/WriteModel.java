@@ -55,11 +55,16 @@ final class WriteModel {
         return write;
     }
 
-    /** Accepts that a write of the tuned value has not declared it. */
-    void mayLeaveTuned(Write write, String situation) {
-        boolean declares = write.before.isTuned(Key.POOL) && layers.declared.get(Key.POOL) == Key.TUNED;
-        if (declares && allow("the tuned value is not declared by " + situation, observed.declaredPool() != Key.TUNED))
-            layers.restoreTuning(write.before);
+    /** Accepts that a write which has the tuned value leaves the declared one as it was. */
+    void mayKeepDeclared(Write write, String situation) {
+        int former = write.before.declared().get(Key.POOL);
+        boolean hidden = write.before.isTuned(Key.POOL)
+                && !write.changes.containsKey(Key.POOL)
+                && layers.declared.get(Key.POOL) != former;
+        if (hidden
+                && allow(
+                        "the declared value below a tuned one stays after " + situation,
+                        observed.declaredPool() == former)) layers.restoreTuning(write.before);
     }
 
     boolean lacksApproval(Step step) {

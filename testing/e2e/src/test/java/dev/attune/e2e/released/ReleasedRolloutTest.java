@@ -55,7 +55,7 @@ final class ReleasedRolloutTest {
     private static final String TOKEN = "attune_" + "released-data-".repeat(3) + "A";
     private static final String FILE = "prod/orders/app.properties";
     private static final String APPLY = "apply prod/orders config --source config";
-    private static final String TEXT = "# Orders\nbanner=%s\nmode=%s\nqueue=%d\ntimeout=%d\nretries=%d\n";
+    private static final String TEXT = "# Orders\nbanner=%s\nmode=%s\nqueue=%s\ntimeout=%s\nretries=%s\n";
 
     private final Engine engine;
     private final boolean replaysLog;

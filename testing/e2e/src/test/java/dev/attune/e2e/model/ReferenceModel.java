@@ -34,6 +34,8 @@ final class ReferenceModel {
             // Under approvals, a policy only makes proposals.
             case OVERLOAD, RECOVER -> !writes.needsApprovals;
             case COMMIT, REVERT, RERUN, RERUN_OLD -> source.canRun(step);
+            // A request stays in review when approvals are turned off.
+            case TOGGLE_APPROVALS -> !source.awaitsApproval();
             default -> true;
         };
     }

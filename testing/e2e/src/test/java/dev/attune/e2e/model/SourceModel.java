@@ -14,6 +14,7 @@ final class SourceModel {
     private Content previous = Content.FIRST;
     private Content head = Content.FIRST;
     private boolean headWasApplied;
+    private boolean awaitsApproval;
 
     SourceModel(WriteModel writes) {
         this.writes = writes;
@@ -34,6 +35,10 @@ final class SourceModel {
                         .noneMatch(app -> write.reverse(Set.of(app)).isEmpty());
     }
 
+    boolean awaitsApproval() {
+        return awaitsApproval;
+    }
+
     Outcome commit(Step step) {
         Content next = draft(step);
         previous = head;
@@ -51,6 +56,7 @@ final class SourceModel {
         Write write = writes.plan(step, App.ALL, wanted);
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
         Outcome outcome = release(write, wanted);
+        if (outcome.succeeds) awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
         if (!write.apps.contains(App.SHOP) && layers.findRollout(App.SHOP).isPresent())
             writes.mayKeepDeclared(write, "a source whose file is in a rollout");
         if (layers.snapshot().isTuned(Key.POOL)

@@ -82,7 +82,8 @@ final class ApiRecordsTest {
         if (plain == long.class || plain == Long.class) return (long) next;
         if (plain == double.class || plain == Double.class) return next + 0.5;
         if (plain.isEnum()) return plain.getEnumConstants()[0];
-        if (!plain.isRecord()) return "text " + next;
+        // Some strings must be commit IDs.
+        if (!plain.isRecord()) return "%040x".formatted(next);
         RecordComponent[] components = plain.getRecordComponents();
         Object[] values = new Object[components.length];
         for (int i = 0; i < values.length; i++) values[i] = createSample(components[i].getGenericType(), depth);

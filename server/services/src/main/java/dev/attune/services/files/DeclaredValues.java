@@ -227,18 +227,16 @@ public final class DeclaredValues {
                                 written.equals(current) && !named.contains(key) ? entry : entry.withDeclared(written)));
     }
 
-    /** Returns the record of a rollback of these keys. A value from before the tuning began is declared; a later one may be tuned again. */
+    /**
+     * Returns the record of a rollback of these keys. It declares the values that it restores, except a tuned value of a policy that goes on
+     * adjusting its key. A threshold may have recovered meanwhile, and would never return from that value.
+     */
     public Tuning restore(FileSnapshot snapshot, long release, Bytes content, KeySet keys) {
-        return new Tuning(
-                null,
-                List.of(),
-                planRecord(
-                        snapshot,
-                        content,
-                        (key, entry, current, written) ->
-                                keys.contains(key) && entry.since != null && release < entry.since
-                                        ? entry.withDeclared(written)
-                                        : entry));
+        return new Tuning(null, List.of(), planRecord(snapshot, content, (key, entry, current, written) -> {
+            boolean staysTuned = (entry.since == null || release >= entry.since)
+                    && (written.equals(current) || isAdjusted(snapshot, key));
+            return staysTuned || !keys.contains(key) ? entry : entry.withDeclared(written);
+        }));
     }
 
     /** A policy that adjusts its key all the time keeps it when a downloaded file is put back. A threshold would never return from that value. */

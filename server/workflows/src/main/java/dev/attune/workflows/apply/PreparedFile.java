@@ -175,10 +175,10 @@ record PreparedFile(
     /** Returns the diff's two sides with masked secrets, unless they are binary or {@code withContents} is false. */
     FileDrift toDrift(boolean withContents, boolean adoptsTunedValue) {
         // There is nothing to release, but the file must be submitted for the value to be recorded.
-        if (adoptsTunedValue && state == DriftState.SAME)
+        if (adoptsTunedValue && !needsRelease())
             return new FileDrift(
                     desired.path(),
-                    state.name(),
+                    DriftState.SAME.name(),
                     base,
                     true,
                     source,

@@ -54,11 +54,6 @@ final class Layers {
         return Outcome.DONE;
     }
 
-    /** Returns whether the policy has set the key, and nobody has declared it since. */
-    boolean isSetByPolicy(Key key) {
-        return tuned.containsKey(key);
-    }
-
     void restoreTuning(Snapshot then) {
         declare(Map.of(Key.POOL, then.declared().get(Key.POOL)));
         tuned.put(Key.POOL, then.stable().get(Key.POOL));

@@ -57,8 +57,6 @@ final class SourceModel {
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
         Outcome outcome = release(write, wanted);
         if (outcome.succeeds) awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
-        if (!write.apps.contains(App.SHOP) && layers.findRollout(App.SHOP).isPresent())
-            writes.mayKeepDeclared(write, "a source whose file is in a rollout");
         if (layers.snapshot().isTuned(Key.POOL)
                 && head.get(Key.POOL) == Key.TUNED
                 && writes.allow(

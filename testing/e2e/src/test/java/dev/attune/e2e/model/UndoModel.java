@@ -56,7 +56,7 @@ final class UndoModel {
                 && writes.mayRefuse("the rollback of a rollout whose keys another one holds"))
             return Outcome.HELD_BY_ROLLOUT;
         boolean last = write.apps.stream().allMatch(app -> reversesLastWrite(undo, app));
-        Outcome outcome = release(undo, write.before, last, List.of());
+        Outcome outcome = release(undo, last, List.of());
         if (outcome.succeeds) {
             writes.order.undo(write);
             write.undoneBy.put(undo, undo.apps);
@@ -71,17 +71,18 @@ final class UndoModel {
         if (step.kind() == StepKind.ROLLBACK_TO && !step.has(Flag.SECRETS))
             wanted = wanted.with(Map.of(Key.PASSWORD, findRotatedPassword(step.target())));
         Map<Key, Integer> values = layers.declared.diff(wanted, apps);
-        // Tuning stays, unless somebody has declared the key since.
+        // Tuning stays, unless somebody has declared the key since. Then the value that instances had is declared.
         if (apps.contains(App.SHOP)
                 && then.isTuned(Key.POOL)
-                && (values.containsKey(Key.POOL) || !layers.isSetByPolicy(Key.POOL)))
+                && (values.containsKey(Key.POOL)
+                        || writes.listReleased(App.SHOP, step.target()).stream()
+                                .anyMatch(write -> write.changes.containsKey(Key.POOL))))
             values.put(Key.POOL, then.stable().get(Key.POOL));
         Write rollback = writes.plan(step, apps, values, wanted);
         List<Write> later = layers.listRollouts(rollout -> rollout.writesAnyOf(apps) && beganLater(rollout, step));
         if (rollback.apps.isEmpty() && later.isEmpty() && writes.mayRefuse("a rollback that changes no value"))
             return Outcome.NOTHING_TO_DO;
-        Outcome outcome =
-                release(rollback, then, rollback.apps.stream().allMatch(app -> isPreviousText(then, app)), later);
+        Outcome outcome = release(rollback, rollback.apps.stream().allMatch(app -> isPreviousText(then, app)), later);
         if (outcome.succeeds) {
 
             writes.order.write(rollback.apps, wanted);
@@ -91,17 +92,12 @@ final class UndoModel {
     }
 
     /** @param last whether it only takes back the last write of each file, which needs no approval */
-    private Outcome release(Write rollback, Snapshot restored, boolean last, List<Write> toStop) {
+    private Outcome release(Write rollback, boolean last, List<Write> toStop) {
         boolean urgent = last || rollback.step.has(Flag.EMERGENCY);
         if (!urgent && writes.needsApprovals) return Outcome.NEEDS_APPROVAL;
         if (!urgent && !toStop.containsAll(writes.listHolding(rollback))) return Outcome.HELD_BY_ROLLOUT;
         toStop.forEach(rollout -> writes.stopBy(rollback, rollout));
         Outcome outcome = writes.release(rollback, urgent);
-        if (rollback.values.containsKey(Key.POOL)
-                && restored.isTuned(Key.POOL)
-                && !writes.allow(
-                        "a tuned value that a rollback restores becomes the declared one",
-                        writes.observed.declaredPool() == Key.TUNED)) layers.restoreTuning(restored);
         writes.mayKeepDeclared(rollback, "a rollback");
         return outcome;
     }

@@ -69,7 +69,7 @@ final class ChangeFlowTest {
                 () -> lax.reject(releasing, "no"),
                 () -> lax.schedule(releasing, 5),
                 () -> lax.requireOpen(releasing),
-                () -> lax.requireReleased(releasing),
+                () -> ChangeFlow.requireReleased(releasing),
                 () -> lax.releasing(releasing, 13, 0));
         for (Runnable each : steps) assertThatThrownBy(each::run).isInstanceOf(AttuneException.class);
         assertThat(ChangeFlow.returnedByRollout(releasing, 12, "aborted"))

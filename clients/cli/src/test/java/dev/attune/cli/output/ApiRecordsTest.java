@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,7 @@ final class ApiRecordsTest {
         if (plain == double.class || plain == Double.class) return next + 0.5;
         if (plain.isEnum()) return plain.getEnumConstants()[0];
         // Some strings must be commit IDs.
-        if (!plain.isRecord()) return "%040x".formatted(next);
+        if (!plain.isRecord()) return String.format(Locale.ROOT, "%040x", next);
         RecordComponent[] components = plain.getRecordComponents();
         Object[] values = new Object[components.length];
         for (int i = 0; i < values.length; i++) values[i] = createSample(components[i].getGenericType(), depth);

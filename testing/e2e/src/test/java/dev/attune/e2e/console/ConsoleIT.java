@@ -154,7 +154,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.click(rollout);
         browser.click("Roll back");
         browser.sees("pool.size 20 12");
-        browser.confirm("Roll back to r");
+        browser.confirm("Roll back");
 
         browser.sees("Completed");
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);

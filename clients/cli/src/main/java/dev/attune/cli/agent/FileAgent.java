@@ -1,10 +1,12 @@
 package dev.attune.cli.agent;
 
 import dev.attune.client.config.ConfigChange;
+import dev.attune.client.config.ConfigGuard;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.model.AttuneException;
+import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
@@ -37,6 +39,7 @@ public final class FileAgent implements ConfigParticipant {
     private final FileRenderer renderer;
     private final ManagedDirectory directory;
     private final ReleaseChecker checker;
+    private final AgentDryRun dryRun;
     private final FileActivator activator;
     private final ServiceReloader reloader;
     private final Consumer<String> log;
@@ -63,6 +66,7 @@ public final class FileAgent implements ConfigParticipant {
         this.renderer = renderer;
         this.directory = directory;
         this.checker = checker;
+        this.dryRun = new AgentDryRun(renderer, directory, checker);
         this.activator = new FileActivator(directory, checker, reloader);
         this.reloader = reloader;
         this.log = log;
@@ -82,6 +86,25 @@ public final class FileAgent implements ConfigParticipant {
         if (!result.isFailure()) return Optional.empty();
         log.accept("rejected " + describe(change) + ": " + result.detail());
         return Optional.of(result.detail());
+    }
+
+    /** Lets dry runs run the check command, although nobody has approved their content. */
+    public synchronized void checkDryRuns() {
+        dryRun.allowCommand();
+    }
+
+    @Override
+    public Optional<ConfigGuard> findDryRunGuard(ConfigChange change) {
+        return directory.isPaused() ? Optional.empty() : Optional.of(this::validateDryRun);
+    }
+
+    private synchronized Optional<String> validateDryRun(ConfigChange change) {
+        return dryRun.validate(change);
+    }
+
+    @Override
+    public synchronized List<ChangeForecast.Entry> forecast(ConfigChange change) {
+        return dryRun.forecast(change, installed);
     }
 
     @Override

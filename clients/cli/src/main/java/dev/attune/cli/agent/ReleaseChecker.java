@@ -51,6 +51,15 @@ public final class ReleaseChecker {
         this.log = log;
     }
 
+    boolean hasCommand() {
+        return command.isGiven();
+    }
+
+    /** Returns whether the last check before a switch saw the new files at their real paths. */
+    boolean usesNamespace() {
+        return Boolean.TRUE.equals(mounts);
+    }
+
     /** Checks the files that are in the directory now. Returns why they are invalid. */
     Optional<String> checkLive(Set<String> changed) {
         return command.run(directory, variables(directory, changed));

@@ -463,6 +463,48 @@ final class FileAgentTest {
         assertThat(rejection()).isEqualTo("the check command exited with code 1: Error: no size");
     }
 
+    @Test
+    void dryRun_rendersTemplates_andWritesNothing() throws IOException {
+        excluded = List.of("v.yaml");
+        FileAgent agent = start(null, null);
+        release(Map.of("a.attune.mustache", "{{port}}", "v.yaml", "port: 1"));
+
+        assertThat(dryRun(agent, "{{prot}}", "port: 1")).contains("no key prot");
+        assertThat(dryRun(agent, "{{port}}", "port: 2\nhost: h")).contains("port LIVE NONE", "host NOT_READ NOT_READ");
+        assertThat(conf.resolve("a")).hasContent("1");
+    }
+
+    @Test
+    void dryRun_runsTheCheckCommandOnlyIfAllowed() throws IOException {
+        FileAgent agent = start("cat a >> " + root.resolve("seen") + "; ! grep typo a", null);
+        release(Map.of("a.attune.mustache", "{{port}}", "v.yaml", "port: 1"));
+
+        assertThat(dryRun(agent, "{{port}}", "port: typo")).contains("port UNKNOWN UNCHECKED");
+        assertThat(root.resolve("seen")).content().doesNotContain("typo");
+
+        agent.checkDryRuns();
+        assertThat(dryRun(agent, "{{port}}", "port: typo")).isEqualTo("the check command exited with code 1: typo");
+        assertThat(dryRun(agent, "{{port}}", "port: 2")).doesNotContain("exited");
+        assertThat(conf.resolve("a")).hasContent("1");
+    }
+
+    /** Returns the rejection, or else the forecast. */
+    private String dryRun(FileAgent agent, String template, String values) {
+        List<FileContent> files = List.of(deliver("a.attune.mustache", template), deliver("v.yaml", values));
+        try (var proposed = new InMemoryConfig(INSTANCE, new ConfigUpdate(revision, true, files, List.of()))) {
+            var change = new ConfigChange(
+                    source.config().snapshot(), proposed.config().snapshot());
+            return agent.findDryRunGuard(change)
+                    .orElseThrow()
+                    .veto(change)
+                    .orElseGet(() -> agent.forecast(change).stream()
+                            .map(each ->
+                                    each.status().key() + " " + each.status().effect() + " " + each.warning())
+                            .toList()
+                            .toString());
+        }
+    }
+
     private String status(String key) {
         return source.config().keyStatuses().stream()
                 .filter(each -> each.key().equals(key))

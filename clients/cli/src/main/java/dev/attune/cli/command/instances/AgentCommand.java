@@ -75,6 +75,11 @@ public final class AgentCommand extends BaseCommand {
     VerificationOptions verification = new VerificationOptions();
 
     @Option(
+            names = "--check-dry-runs",
+            description = "Also run the check command on the files of a dry run, which nobody has approved.")
+    boolean checkDryRuns;
+
+    @Option(
             names = "--reload",
             paramLabel = "COMMAND",
             description = "Shell command that makes the service read the new files.")
@@ -205,6 +210,7 @@ public final class AgentCommand extends BaseCommand {
         TerminationSignal.accept(context.terminal());
         try (HostIdentity.Reservation id = subscription.reserveId()) {
             FileAgent agent = createAgent(managed, id.id());
+            if (checkDryRuns) agent.checkDryRuns();
             if (takesTurns()) subscription.markRestartable();
             try (Config config = subscription.supervise(client, id, agent)) {
                 logIfOffline(config);

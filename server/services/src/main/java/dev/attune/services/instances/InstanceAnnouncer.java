@@ -91,9 +91,7 @@ public final class InstanceAnnouncer {
         return store.async().range(InstanceSummary.ALL, ReadLevel.LINEARIZABLE).thenAccept(found -> {
             for (KeyValue each : found)
                 if (InstanceSummary.parseNode(each.key()).equals(instances.node()))
-                    queue.inherit(
-                            InstanceScope.parse(each.key()),
-                            InstanceSummary.decode(each.value()).instances());
+                    queue.inherit(InstanceScope.parse(each.key()), InstanceSummary.decode(each.value()));
             inherited = true;
         });
     }

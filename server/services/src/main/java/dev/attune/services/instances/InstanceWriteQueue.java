@@ -66,12 +66,14 @@ final class InstanceWriteQueue implements Instances.Listener {
         boolean announcesReconnection;
         long dueMillis = Long.MAX_VALUE;
         int expected;
+        boolean expectsVoter;
         long expectedUntilMillis;
         // The write of the application's StoredRejection that goes with the next summary; null for none.
         @Nullable Operation rejectionWrite;
 
         boolean rejectionDeleted;
         final Set<Long> rejectingConnections = new HashSet<>();
+        final Set<Long> votingConnections = new HashSet<>();
     }
 
     InstanceWriteQueue(
@@ -86,6 +88,8 @@ final class InstanceWriteQueue implements Instances.Listener {
             Instances.Change change, InstanceScope application, long connection, InstanceRecord record) {
         Summary summary = schedule(application, change == Instances.Change.UPDATED ? REPORT_MILLIS : 0);
         summary.rejectingConnections.remove(connection);
+        if (change == Instances.Change.LEFT) summary.votingConnections.remove(connection);
+        else if (record.votes()) summary.votingConnections.add(connection);
         if (change == Instances.Change.UPDATED) trackRejection(summary, application, connection, record);
         if (change == Instances.Change.LEFT) {
             Bytes key = storedKeys.remove(connection);
@@ -182,10 +186,11 @@ final class InstanceWriteQueue implements Instances.Listener {
     }
 
     /** Takes over a summary that an earlier process of this node wrote. */
-    synchronized void inherit(InstanceScope application, int count) {
+    synchronized void inherit(InstanceScope application, InstanceSummary stored) {
         Summary summary = schedule(application, 0);
         summary.mayBeStored = true;
-        summary.expected = Math.max(1, count);
+        summary.expected = Math.max(1, stored.instances());
+        summary.expectsVoter = Boolean.TRUE.equals(stored.voting());
         summary.expectedUntilMillis = monotonicMillis.getAsLong() + RECONNECT_MILLIS;
     }
 
@@ -240,10 +245,12 @@ final class InstanceWriteQueue implements Instances.Listener {
             InstanceScope application = left.next();
             Summary summary = Objects.requireNonNull(summaries.get(application));
             int count = instances.count(application);
-            VoterPresence presence = voters.apply(application);
+            VoterPresence presence = findPresence(application, summary, count);
             boolean reconnects = presence == VoterPresence.RECONNECTING;
             boolean due = now >= summary.dueMillis || (summary.announcesReconnection && !reconnects);
-            if (!due || (count < summary.expected && now < summary.expectedUntilMillis)) continue;
+            boolean incomplete = count < summary.expected
+                    || (summary.expected > 0 && summary.expectsVoter && presence == VoterPresence.NONE);
+            if (!due || (incomplete && now < summary.expectedUntilMillis)) continue;
             // The end of the wait for a voter is written too.
             if (!reconnects) left.remove();
             summary.announcesReconnection = reconnects;
@@ -265,13 +272,20 @@ final class InstanceWriteQueue implements Instances.Listener {
         return writes;
     }
 
+    /** An instance registers here before its voter does, and also leaves first. In between, it must stay announced as voting. */
+    private VoterPresence findPresence(InstanceScope application, Summary summary, int count) {
+        if (count > 0 && !summary.votingConnections.isEmpty()) return VoterPresence.CONNECTED;
+        return voters.apply(application) == VoterPresence.NONE ? VoterPresence.NONE : VoterPresence.RECONNECTING;
+    }
+
     /** Returns the transactions that delete all summaries of this node. Those with voters stay until the lease expires. */
     synchronized List<Operation.Txn> withdrawSummaries(long leaseId) {
         List<Operation> writes = new ArrayList<>();
         Bytes moving = new InstanceSummary(0, instances.run(), true).encode();
         summaries.forEach((application, summary) -> {
             Bytes key = InstanceSummary.key(application, instances.node());
-            boolean hadVoters = summary.expected > 0 || voters.apply(application) != VoterPresence.NONE;
+            boolean hadVoters = summary.expected > 0
+                    || findPresence(application, summary, instances.count(application)) != VoterPresence.NONE;
             writes.add(hadVoters ? Operation.Put.of(key, moving).withLease(leaseId) : Operation.Delete.of(key));
         });
         List<Operation.Txn> txns = new ArrayList<>();

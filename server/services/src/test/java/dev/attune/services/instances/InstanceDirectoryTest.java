@@ -93,6 +93,18 @@ final class InstanceDirectoryTest {
         assertThat(largestResponse.get()).isLessThan(InstanceDirectory.RESPONSE_BYTES_MAX + 200);
     }
 
+    @Test
+    void instanceWhoseVoterLagsBehind_isAnnouncedAsVoting() {
+        InstanceRegistry.Entry voter = second.connect("b", 1).get(0);
+        advance(1);
+        assertThat(readRoster(first).applications()).containsExactly("orders");
+
+        presence = VoterPresence.CONNECTED;
+        voter.left();
+        advance(1);
+        assertThat(readRoster(first).applications()).containsExactly("orders");
+    }
+
     private long measureRelease(List<InstanceRegistry.Entry> fleet, long release) {
         advance(3_000);
         logBytes.set(0);
@@ -276,7 +288,7 @@ final class InstanceDirectoryTest {
 
     @Test
     void instancesThatDoNotVote_areNotExpected() {
-        second.connect("b", 1);
+        second.directory.local().joined(ADA, InstanceSpec.of("b", "prod", "orders"), Set.of(), false);
         advance(1);
         assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of("n2", Set.of()), Set.of()));
     }

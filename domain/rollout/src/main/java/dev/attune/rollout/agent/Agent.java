@@ -139,7 +139,8 @@ public final class Agent {
         if (byInstance.containsKey(new Name(environment, instance))) return;
         rollouts.all().forEach((id, rollout) -> {
             if (id.environment().equals(environment) && rollout.record().phase() != Phase.QUEUED)
-                stops.computeIfAbsent(id, none -> new TreeMap<>()).put(instance, new Stop(nowMillis));
+                stops.computeIfAbsent(id, none -> new TreeMap<>())
+                        .put(instance, new Stop(nowMillis, rollout.record().phase() == Phase.PENDING));
         });
     }
 
@@ -299,6 +300,10 @@ public final class Agent {
             Target target = rollouts.findTarget(id, instance);
             if (rollout == null || failedStarts.getOrDefault(id, Map.of()).containsKey(instance)) return true;
             if (!stop.handedOut && nowMillis - stop.timeMillis > ENROLMENT_MILLIS) return true;
+            if (target == null && stop.beforeEnrolment)
+                FleetRules.afterEarlyStop(rollout.record(), instance, nowMillis)
+                        .flatMap(left -> issueWrite(rollout, instance, null, left))
+                        .ifPresent(writes::add);
             if (target == null || target.progress().dropped()) return stop.handedOut;
             // A restarted process may stop again while its report is being stored. That is not the stop of the restart.
             if (target.progress().state() == InstanceState.RESTARTING && isBeingWritten(id, instance, target))
@@ -351,11 +356,16 @@ public final class Agent {
 
     /** Returns the write for a target, unless the host has it already. */
     private Optional<InstanceWrite> issueWrite(
-            Rollout rollout, InstanceRef instance, Target target, InstanceProgress next) {
+            Rollout rollout, InstanceRef instance, @Nullable Target target, InstanceProgress next) {
         RolloutId id =
                 new RolloutId(rollout.record().environment(), rollout.record().number());
         InstanceWrite write = new InstanceWrite(
-                id.environment(), id.number(), instance, next, rollout.recordRevision(), target.revision());
+                id.environment(),
+                id.number(),
+                instance,
+                next,
+                rollout.recordRevision(),
+                target == null ? 0 : target.revision());
         InstanceWrite before =
                 returned.computeIfAbsent(id, none -> new LinkedHashMap<>()).put(instance, write);
         return before == null || !before.isEquivalentTo(write) ? Optional.of(write) : Optional.empty();
@@ -410,9 +420,11 @@ public final class Agent {
     /** An orderly stop of an instance. */
     private static final class Stop {
         final long timeMillis;
+        final boolean beforeEnrolment;
         boolean handedOut;
 
-        Stop(long timeMillis) {
+        Stop(long timeMillis, boolean beforeEnrolment) {
+            this.beforeEnrolment = beforeEnrolment;
             this.timeMillis = timeMillis;
         }
     }

@@ -51,7 +51,9 @@ final class Confirmation {
     static Optional<Transition> end(Rollout rollout, CoordinatorInput input) {
         if (!FleetRules.listLostApplications(rollout).isEmpty()) return Optional.empty();
         RolloutRecord record = rollout.record();
-        String why = RolloutReasons.join(record.reason(), RolloutReasons.describeGaps(rollout));
+        String left = RolloutReasons.describeLeft(FleetRules.listLeftApplications(rollout));
+        String why =
+                RolloutReasons.join(RolloutReasons.join(record.reason(), left), RolloutReasons.describeGaps(rollout));
         boolean futile = record.plan().onlyRestarts()
                 && record.plan().restarts().scope() == RestartScope.ALL
                 && rollout.targets().values().stream()

@@ -15,7 +15,9 @@ final class Moves {
 
     /** Returns the move to a phase in which the files stay as they are. It succeeds only if no target has changed. */
     static Transition advance(Rollout rollout, Phase phase, long now) {
-        return new Transition.Move(withTargetCount(rollout).movedTo(phase, "", now), List.of(), true);
+        // A write passes its warning on to its rollout.
+        String why = rollout.record().plan().isPublished() ? rollout.record().reason() : "";
+        return new Transition.Move(withTargetCount(rollout).movedTo(phase, why, now), List.of(), true);
     }
 
     /** Returns the move that makes the release current for every instance. */

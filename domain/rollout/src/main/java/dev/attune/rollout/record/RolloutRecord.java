@@ -92,6 +92,10 @@ public record RolloutRecord(
         return new RolloutRecord(number, plan, next, held, why, targets, times);
     }
 
+    public RolloutRecord withReason(String why) {
+        return new RolloutRecord(number, plan, at, paused, why, targets, times);
+    }
+
     public RolloutRecord withTargets(int count) {
         return new RolloutRecord(number, plan, at, paused, reason, count, times);
     }

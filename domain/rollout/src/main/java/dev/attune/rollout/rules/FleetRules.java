@@ -38,6 +38,7 @@ import java.util.function.Predicate;
  *
  * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well, unless a new instance
  * has replaced it. Only a process that started with the release judges a restart, so an instance that dies before its turn is dropped.
+ * An application whose instances have all stopped in an orderly way needs no confirmation, and the result names it.
  * An instance that was broken before the release arrives here as an abstention, and one that only observes is never a target.
  */
 public final class FleetRules {
@@ -48,6 +49,8 @@ public final class FleetRules {
     public static final String NOT_SWITCHED = "it did not switch to this release while it ran";
 
     private static final String STOPPED = "it shut down; the rollout goes on without it";
+
+    private static final String STOPPED_AT_START = "it started with the release and shut down";
 
     private FleetRules() {}
 
@@ -121,6 +124,31 @@ public final class FleetRules {
      * it may be the successor of one that died of it, and be about to die too.
      */
     public static SortedSet<String> listLostApplications(Rollout rollout) {
+        SortedSet<String> lost = listMissingApplications(rollout);
+        lost.removeIf(application -> hasLeft(rollout, application));
+        return lost;
+    }
+
+    /** Returns the applications that would have to confirm the release if they had not stopped in an orderly way. */
+    public static SortedSet<String> listLeftApplications(Rollout rollout) {
+        SortedSet<String> left = listMissingApplications(rollout);
+        left.removeIf(application -> !hasLeft(rollout, application));
+        return left;
+    }
+
+    /** One instance that has vanished outweighs any number that have stopped. */
+    private static boolean hasLeft(Rollout rollout, String application) {
+        List<String> reasons = rollout.targets().entrySet().stream()
+                .filter(each -> each.getKey().application().equals(application))
+                .map(each -> each.getValue().progress())
+                .filter(each -> each.state().isRefusal() && !each.reason().equals(STOPPED_AT_START))
+                .map(InstanceProgress::reason)
+                .distinct()
+                .toList();
+        return reasons.equals(List.of(STOPPED));
+    }
+
+    private static SortedSet<String> listMissingApplications(Rollout rollout) {
         RolloutRecord record = rollout.record();
         if (record.phase() != Phase.DO_COMMIT) return new TreeSet<>();
         Set<String> voted = new TreeSet<>();
@@ -205,7 +233,24 @@ public final class FleetRules {
                         && progress.state() == InstanceState.APPLIED
                         && !progress.restarted());
         if (finished || isRestarting(rollout, instance)) return Optional.empty();
-        return Optional.of(dropStopped(record, instance, progress, STOPPED, nowMillis));
+        // The stop of a new process must not hide that the release has ended its predecessor, or keeps it from
+        // starting.
+        boolean enrolledLate = record.phase() == Phase.DO_COMMIT
+                && progress.state() == InstanceState.OFFERED
+                && progress.step() == record.step();
+        boolean starting = progress.starts() > 0 && progress.state() != InstanceState.APPLIED;
+        return Optional.of(dropStopped(
+                record, instance, progress, enrolledLate || starting ? STOPPED_AT_START : STOPPED, nowMillis));
+    }
+
+    /** Returns the progress of an instance that stopped in an orderly way before the rollout of a write could enroll it; empty if that does not matter. */
+    public static Optional<InstanceProgress> afterEarlyStop(
+            RolloutRecord record, InstanceRef instance, long nowMillis) {
+        if (record.phase() != Phase.DO_COMMIT
+                || !(record.plan().strategy() instanceof Strategy.Checked checked)
+                || !checked.voted().contains(instance.application())) return Optional.empty();
+        return Optional.of(new InstanceProgress(
+                InstanceState.LOST, STOPPED, record.step(), nowMillis, false, true, TargetPlacement.INITIAL));
     }
 
     /** Returns the progress of a target that has stopped for good. A stage counts the stop, because the release may be its cause. */

@@ -6,6 +6,7 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -80,6 +81,13 @@ public final class RolloutReasons {
 
     static boolean missedRestart(InstanceProgress progress) {
         return progress.dropped() && progress.reason().startsWith(NOT_RESTARTED);
+    }
+
+    /** Names the applications that have stopped in an orderly way without a confirmation; empty for none. */
+    public static String describeLeft(Collection<String> applications) {
+        return applications.isEmpty()
+                ? ""
+                : "unconfirmed by " + String.join(", ", applications) + ", whose instances shut down";
     }
 
     /** Returns what a committed rollout has left out or could not check; empty if there is nothing. */

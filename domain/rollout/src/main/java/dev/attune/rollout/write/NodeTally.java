@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param inactiveExample the keys of one such instance
  * @param reconnecting the applications whose last voter on this node has just lost its connection
  * @param unaffected the applications with a voter for which the write changes nothing
+ * @param left the applications of which a voter has stopped in an orderly way
  * @param forecasts empty except in a dry run
  */
 public record NodeTally(
@@ -34,14 +35,16 @@ public record NodeTally(
         String inactiveExample,
         Set<String> reconnecting,
         Set<String> unaffected,
+        Set<String> left,
         List<ForecastGroup> forecasts) {
     public static final NodeTally UNKNOWN =
-            new NodeTally(0, Map.of(), List.of(), List.of(), 0, "", Set.of(), Set.of(), List.of());
+            new NodeTally(0, Map.of(), List.of(), List.of(), 0, "", Set.of(), Set.of(), Set.of(), List.of());
 
     public NodeTally {
         // A node of an earlier version does not send these.
         forecasts = Objects.requireNonNullElse(forecasts, List.of());
         unaffected = Objects.requireNonNullElse(unaffected, Set.of());
+        left = Objects.requireNonNullElse(left, Set.of());
     }
 
     /**
@@ -72,6 +75,6 @@ public record NodeTally(
         List<Response> unasked = others.stream()
                 .map(each -> each.state().hasNotResponded() ? each.with(Response.State.SILENT, "") : each)
                 .toList();
-        return new NodeTally(0, Map.of(), unasked, joined, 0, "", Set.of(), Set.of(), List.of());
+        return new NodeTally(0, Map.of(), unasked, joined, 0, "", Set.of(), Set.of(), left, List.of());
     }
 }

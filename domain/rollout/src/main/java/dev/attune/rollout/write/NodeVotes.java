@@ -31,6 +31,7 @@ public final class NodeVotes<V> {
     private final Set<V> disconnected = new LinkedHashSet<>();
     private final List<String> joined = new ArrayList<>();
     private final Set<String> unaffected = new TreeSet<>();
+    private final Set<String> left = new TreeSet<>();
     private final NodeForecasts<V> forecasts = new NodeForecasts<>();
     private boolean published;
     private int awaited;
@@ -84,11 +85,17 @@ public final class NodeVotes<V> {
         if (last.state() == State.AWAITED) record(voter, last.with(State.SILENT, ""));
     }
 
-    /** Forgets a voter that has stopped in an orderly way, or that the write does not affect. An objection or a confirmation stays. */
+    /** Records that a voter has stopped in an orderly way. */
+    public void departed(V voter) {
+        disconnected(voter);
+        drop(voter);
+    }
+
+    /** Forgets a voter that has departed, or that the write does not affect. An objection or a confirmation stays. */
     public void drop(V voter) {
         Response last = responses.get(voter);
         if (last == null || last.state().objects() || (published && last.state() == State.AGREED)) return;
-        if (!disconnected.contains(voter)) unaffected.add(last.application());
+        (disconnected.contains(voter) ? left : unaffected).add(last.application());
         record(voter, null);
     }
 
@@ -123,6 +130,7 @@ public final class NodeVotes<V> {
                 own.inactiveExample(),
                 reconnecting,
                 new TreeSet<>(unaffected),
+                new TreeSet<>(left),
                 forecasts.listGroups(responses::containsKey));
     }
 

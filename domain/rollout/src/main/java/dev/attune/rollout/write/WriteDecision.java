@@ -4,6 +4,7 @@ import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.rules.Response.State;
+import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.rollout.write.WriteVerdict.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,13 +139,23 @@ public final class WriteDecision {
 
     /** Only a rollout can ask an instance that has reconnected, or restart one. */
     private Optional<WriteVerdict> judgeReports(FleetTally reports, Set<String> applications, long nowMillis) {
-        if (reports.has(State.RESTART_NEEDED)) return conclude(Kind.HAND_OVER, "", reports);
-        if (reports.has(State.AWAITED))
-            return nowMillis < openAtMillis ? Optional.empty() : conclude(Kind.HAND_OVER, "", reports);
-        return conclude(
-                FleetRules.listUnconfirmed(reports, applications).isEmpty() ? Kind.RELEASE : Kind.HAND_OVER,
-                "",
-                reports);
+        Set<String> unconfirmed = FleetRules.listUnconfirmed(reports, applications);
+        Set<String> restarting = reports.listApplications(State.RESTART_NEEDED::equals);
+        Set<String> awaited = reports.listApplications(State.AWAITED::equals);
+        if (!restarting.isEmpty()) {
+            // The rollout collects the other reports. Nothing restarts for a value of which another application may
+            // still die.
+            awaited.retainAll(unconfirmed);
+            awaited.removeAll(restarting);
+        }
+        if (!awaited.isEmpty() && nowMillis < openAtMillis) return Optional.empty();
+        Set<String> left = new TreeSet<>();
+        tallies.values().forEach(each -> left.addAll(each.left()));
+        left.retainAll(unconfirmed);
+        left.removeAll(reports.listApplications(state -> state != State.ABSTAINED));
+        unconfirmed.removeAll(left);
+        Kind kind = unconfirmed.isEmpty() && awaited.isEmpty() && restarting.isEmpty() ? Kind.RELEASE : Kind.HAND_OVER;
+        return Optional.of(new WriteVerdict(kind, RolloutReasons.describeLeft(left), reports, unconfirmed));
     }
 
     /** Returns the applications that have no connected voter, but had one moments ago that did not stop on purpose. */

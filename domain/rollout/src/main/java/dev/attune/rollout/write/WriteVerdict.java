@@ -1,14 +1,29 @@
 package dev.attune.rollout.write;
 
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.FleetTally;
+import java.util.Set;
 
 /**
  * The next step of a checked write.
  *
- * @param reason why it is refused or rolled back; for {@code PUBLISH}, what was not checked; otherwise empty
+ * @param reason why it is refused or rolled back; for {@code PUBLISH}, what was not checked; otherwise the applications that have left unconfirmed
  * @param tally the responses on which the verdict is based
+ * @param unconfirmed for {@code HAND_OVER}, the applications that still have to confirm the write
  */
-public record WriteVerdict(Kind kind, String reason, FleetTally tally) {
+public record WriteVerdict(Kind kind, String reason, FleetTally tally, Set<String> unconfirmed) {
+    /** Creates a verdict that leaves no confirmation open. */
+    public WriteVerdict(Kind kind, String reason, FleetTally tally) {
+        this(kind, reason, tally, Set.of());
+    }
+
+    /** Returns the record of an open write with what this verdict has left for its rollout. */
+    public RolloutRecord narrow(RolloutRecord write) {
+        Strategy rest = ((Strategy.Checked) write.plan().strategy()).afterVote(unconfirmed);
+        return write.withPlan(write.plan().withStrategy(rest)).withReason(reason);
+    }
+
     /** What the writer's node must do. */
     public enum Kind {
         /** Store only an audit record. */

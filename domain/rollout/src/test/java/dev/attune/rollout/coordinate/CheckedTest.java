@@ -73,6 +73,31 @@ final class CheckedTest {
                 .isEqualTo(published.record());
     }
 
+    @Test
+    void applicationThatHasLeft_isNamedAsUnconfirmed() {
+        Scene left = awaitConfirmation(1).depart(Samples.instance(0));
+
+        assertThat(left.record().phase()).isEqualTo(Phase.COMMITTED);
+        assertThat(left.record().reason()).isEqualTo("unconfirmed by orders, whose instances shut down");
+    }
+
+    @Test
+    void stopOfAnotherInstanceOrOfASuccessor_excusesNoCrash() {
+        Scene other = awaitConfirmation(2).depart(Samples.instance(0)).absent(1, 60_000);
+        Scene successor = awaitConfirmation(0).connect(1).depart(Samples.instance(1));
+
+        assertThat(other.elapsed(8_000).record().phase()).isEqualTo(Phase.ROLLED_BACK);
+        assertThat(successor.elapsed(8_000).record().phase()).isEqualTo(Phase.ROLLED_BACK);
+    }
+
+    private static Scene awaitConfirmation(int fleet) {
+        return new Scene(
+                        Samples.plan(
+                                new Strategy.Checked(VOTE_MILLIS, 30_000, 30_000, true).afterVote(List.of("orders"))),
+                        fleet)
+                .run();
+    }
+
     private static Scene createPublished() {
         return new Scene(Samples.plan(new Strategy.Checked(VOTE_MILLIS, 30_000, 30_000, true).afterVote(List.of())), 3);
     }

@@ -101,6 +101,33 @@ final class WriteDecisionTest {
     }
 
     @Test
+    void applicationThatHasLeft_isNamed_andItsRolloutDoesNotWaitForIt() {
+        publish("orders/a", "billing/b");
+        here.departed("billing/b");
+        assertThat(decide(OPEN_MILLIS)).startsWith("HAND_OVER unconfirmed by billing");
+        assertThat(decision.decide(OPEN_MILLIS).orElseThrow().unconfirmed()).containsExactly("orders");
+        say(here, "orders/a", APPLIED);
+        assertThat(decide(1)).isEqualTo("RELEASE unconfirmed by billing, whose instances shut down");
+    }
+
+    @Test
+    void orderlyStop_doesNotExcuseTheCrashOfAnotherInstance() {
+        publish("orders/a", "orders/b");
+        here.departed("orders/a");
+        here.disconnected("orders/b");
+        assertThat(decide(1)).isEqualTo("HAND_OVER");
+    }
+
+    @Test
+    void neededRestart_waitsForTheConfirmationOfOtherApplications() {
+        publish("web/a", "orders/b");
+        say(here, "web/a", RESTART_NEEDED);
+        assertThat(decide(1)).isEqualTo(WAITS);
+        say(here, "orders/b", APPLIED);
+        assertThat(decide(1)).isEqualTo("HAND_OVER");
+    }
+
+    @Test
     void confirmation_outlastsAnOrderlyStop() {
         publish("orders/a");
         say(here, "orders/a", APPLIED);

@@ -540,10 +540,10 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void closeStream(ClientFrame.CloseStream frame) {
         SessionInstance instance = present.get(frame.id());
+        if (instance != null) instance.depart();
         Feed feed = feeds.remove(frame.id());
         if (feed != null) feed.close();
         removeInstance(frame.id());
-        if (instance != null) instance.depart();
     }
 
     private <T> CompletableFuture<T> onWorker(Supplier<T> call) {

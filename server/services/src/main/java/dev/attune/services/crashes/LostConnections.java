@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The subscriptions of this node that ended although their client did not close them. They stay in memory, so a node that stops leaves none
@@ -105,7 +104,7 @@ public final class LostConnections {
         private final boolean newProcess;
         private final Voters.Seat next;
         private final long connectedMillis = clock.millis();
-        private volatile @Nullable Loss loss;
+        private volatile boolean ended;
 
         WatchedSeat(InstanceSpec spec, boolean newProcess, Voters.Seat next) {
             this.spec = spec;
@@ -125,14 +124,14 @@ public final class LostConnections {
 
         @Override
         public void left() {
-            if (loss == null) {
+            if (!ended) {
                 Loss now = new Loss(
                         spec.id(),
                         Lookup.order(spec.cluster(), spec.dataCentre()),
                         newProcess,
                         connectedMillis,
                         clock.millis());
-                loss = now;
+                ended = true;
                 add(new InstanceScope(spec.environment(), spec.application()), now);
             }
             next.left();
@@ -140,8 +139,7 @@ public final class LostConnections {
 
         @Override
         public void departed() {
-            Loss recorded = loss;
-            if (recorded != null) remove(new InstanceScope(spec.environment(), spec.application()), recorded);
+            ended = true;
             next.departed();
         }
     }

@@ -33,6 +33,7 @@ import dev.attune.services.votes.Poll;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
@@ -144,7 +145,9 @@ final class CheckedWrite {
                     .awaitOutcome(id, WriteTimeouts.RESPONSE_MILLIS - view.elapsedMillis())
                     .at(revision);
         }
-        if (verdict.kind() == WriteVerdict.Kind.RELEASE) return succeed(Outcome.APPLIED, verdict.tally(), revision);
+        if (verdict.kind() == WriteVerdict.Kind.RELEASE)
+            return succeed(Outcome.APPLIED, verdict.tally(), revision)
+                    .warn(Optional.of(verdict.reason()).filter(text -> !text.isEmpty()));
         end(Outcome.ROLLED_BACK, verdict.reason());
         throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The release was rolled back: " + verdict.reason());
     }
@@ -156,11 +159,12 @@ final class CheckedWrite {
             try {
                 switch (verdict.kind()) {
                     case RELEASE -> {
-                        WriteResult result = WriteResults.ofReleased(verdict.tally(), parts.audit.millis());
+                        WriteResult result =
+                                WriteResults.ofReleased(verdict.tally(), verdict.reason(), parts.audit.millis());
                         if (parts.open.confirm(key, steps, revision, result)) return 0;
                     }
                     case ROLL_BACK -> parts.open.rollBack(key, verdict.reason());
-                    default -> parts.open.handOver(key);
+                    default -> parts.open.handOver(key, verdict);
                 }
                 return parts.open.findSuccessor(plan.files().get(0).file(), poll.number(), revision);
             } catch (AttuneException e) {

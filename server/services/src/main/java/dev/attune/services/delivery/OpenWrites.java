@@ -21,6 +21,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.write.WriteTimeouts;
+import dev.attune.rollout.write.WriteVerdict;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -139,6 +140,11 @@ public final class OpenWrites {
     /** Passes a write on to a rollout, unless it has ended. */
     void handOver(Bytes key) {
         replace(key, rollouts::planTakeover);
+    }
+
+    /** Passes a write on to a rollout, which needs only the confirmations that this verdict lacks. */
+    void handOver(Bytes key, WriteVerdict verdict) {
+        replace(key, (view, write) -> rollouts.planTakeover(view, verdict.narrow(write)));
     }
 
     /** Undoes a write, unless it was handed over, and records it as a rollout that was rolled back. */

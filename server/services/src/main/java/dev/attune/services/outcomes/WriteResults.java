@@ -29,8 +29,8 @@ public final class WriteResults {
     private WriteResults() {}
 
     /** Returns the result of a checked write that its instances have confirmed. */
-    public static WriteResult ofReleased(FleetTally reports, long nowMillis) {
-        return new WriteResult(Outcome.RELEASED, nowMillis, 0, "", describe(reports), listApplications(reports));
+    public static WriteResult ofReleased(FleetTally reports, String warning, long nowMillis) {
+        return new WriteResult(Outcome.RELEASED, nowMillis, 0, warning, describe(reports), listApplications(reports));
     }
 
     /** Returns the result of a rollout in its present phase. */

@@ -56,8 +56,6 @@ public final class RolloutNode implements Voters {
     private static final int OBSERVE_TICKS = 10;
     private static final int TOLERATED_RESPONSES = 16;
     private static final long WATCH_RETRY_MILLIS = 500;
-    // An orderly stop is reported just after the end of its subscription.
-    private static final long DEPARTURE_MILLIS = 500;
 
     private final Keyspace keyspace;
     private final KeyspaceClient reads;
@@ -223,21 +221,16 @@ public final class RolloutNode implements Voters {
                 });
             }
 
-            private void noteKill() {
-                if (!orderly) agent.killed(local);
-                settleSoon();
-            }
-
             @Override
             public void departed() {
                 orderly = true;
-                lane.execute(() -> noteDeparture(local));
             }
 
             @Override
             public void left() {
                 lane.execute(() -> {
-                    if (agent.left(id)) later(this::noteKill, DEPARTURE_MILLIS);
+                    if (agent.left(id) && !orderly) agent.killed(local);
+                    if (orderly) noteDeparture(local);
                     if (!rollouts.isEmpty()) settleSoon();
                 });
             }

@@ -48,7 +48,7 @@ public interface Voters {
         /** Reports that its process could not start. */
         default void startFailed(String cause) {}
 
-        /** Reports, after {@link #left}, that the client has closed the subscription on purpose. */
+        /** Reports, just before {@link #left}, that the client has closed the subscription on purpose. */
         default void departed() {}
 
         /** Reports that the subscription has ended. */

@@ -64,7 +64,8 @@ final class WriteEnding {
         if (current.isEmpty()) return join(List.of());
         RolloutCounter counter = RolloutCounter.read(view, written.environment());
         RolloutRecord started = RolloutRecord.created(
-                counter.next(), written.withFiles(List.copyOf(current.keySet())), Phase.PENDING, audit.millis());
+                        counter.next(), written.withFiles(List.copyOf(current.keySet())), Phase.PENDING, audit.millis())
+                .withReason(write.reason());
         RolloutRecord record = failure.map(reason -> started.movedTo(Phase.ROLLED_BACK, reason, audit.millis()))
                 .orElse(started);
         List<Transition.Part> parts = new ArrayList<>();

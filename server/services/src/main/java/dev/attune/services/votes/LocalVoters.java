@@ -118,13 +118,12 @@ public final class LocalVoters {
 
         for (InstanceScope each : listScopes(voter))
             voters.computeIfPresent(each, (scope, all) -> all.remove(voter) && all.isEmpty() ? null : all);
-        if (!voters.containsKey(voter.scope)) lostNanos.put(voter.scope, System.nanoTime());
-        rounds.values().forEach(round -> round.record(votes -> votes.disconnected(voter)));
-    }
-
-    private synchronized void forget(Voter voter) {
-        lostNanos.remove(voter.scope);
-        rounds.values().forEach(round -> round.record(votes -> votes.drop(voter)));
+        if (!voter.departed && !voters.containsKey(voter.scope)) lostNanos.put(voter.scope, System.nanoTime());
+        rounds.values()
+                .forEach(round -> round.record(votes -> {
+                    if (voter.departed) votes.departed(voter);
+                    else votes.disconnected(voter);
+                }));
     }
 
     private static List<InstanceScope> listScopes(Voter voter) {
@@ -175,7 +174,7 @@ public final class LocalVoters {
 
         @Override
         public void departed() {
-            local.forget(voter);
+            voter.departed = true;
             inRollouts.departed();
         }
 

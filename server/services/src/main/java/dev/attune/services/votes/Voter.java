@@ -8,6 +8,7 @@ import dev.attune.services.subscribe.SubscriptionService;
 /** A subscription of this node that votes. Compared by identity, because several processes can use one instance id. */
 final class Voter {
     final InstanceScope scope;
+    volatile boolean departed;
     final InstanceRef instance;
     final SubscriptionService.Subscription subscription;
     final boolean knowsRestarts;

@@ -195,8 +195,8 @@ final class CrashDetectorTest {
     @Test
     void orderlyStop_isNoCrash() {
         for (Connection each : fleet) {
-            each.lose();
             each.seat.departed();
+            each.lose();
         }
         assertThat(pass(120)).isEmpty();
     }

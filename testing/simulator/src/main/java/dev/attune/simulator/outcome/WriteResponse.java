@@ -20,8 +20,8 @@ public record WriteResponse(
         Outcome outcome, long release, int applied, int missed, Set<String> unchecked, String blamed, String text) {
     private static final Pattern COUNT = Pattern.compile("applied on (\\d+) of (\\d+)");
     private static final Pattern BLAME = Pattern.compile("(\\w+/[\\w-]+) (?:rejected|could not apply) the release");
-    private static final Pattern UNCHECKED =
-            Pattern.compile("no vote from [^;(]*|no instance of [^;]* checked|\\w+/[^;]* abstained");
+    private static final Pattern UNCHECKED = Pattern.compile(
+            "unconfirmed by [^;]*|no vote from [^;(]*|no instance of [^;]* checked|\\w+/[^;]* abstained");
     private static final Pattern ALL_UNCHECKED = Pattern.compile("no instance (has )?checked");
 
     public WriteResponse {

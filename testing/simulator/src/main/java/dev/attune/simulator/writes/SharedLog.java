@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** The committed state, and the transactions that change it. Rollouts are in a real store. Each node learns of an entry after its own delay. */
 final class SharedLog {
@@ -130,10 +131,15 @@ final class SharedLog {
 
     /** Passes a write on to a rollout, unless it is no longer open. */
     void handOver(long number) {
+        handOver(number, UnaryOperator.identity());
+    }
+
+    void handOver(long number, UnaryOperator<RolloutRecord> narrow) {
         RolloutPlan plan = openWrites.remove(number);
         if (plan == null) return;
         Head head = head(findFile(plan));
-        RolloutRecord record = RolloutRecord.created(world.nextNumber(), plan, Phase.PENDING, world.now());
+        RolloutRecord record =
+                narrow.apply(RolloutRecord.created(world.nextNumber(), plan, Phase.PENDING, world.now()));
         run(toTxn(record), () -> move(head.stable(), head.former(), record.number()));
     }
 

@@ -138,7 +138,7 @@ final class SimWrite {
         boolean confirmed = verdict.kind() == WriteVerdict.Kind.RELEASE;
         if (verdict.kind() == WriteVerdict.Kind.HAND_OVER || !world.log.close(poll.number(), confirmed)) {
             world.mark(WriteMarker.HANDED_OVER);
-            world.log.handOver(poll.number());
+            world.log.handOver(poll.number(), verdict::narrow);
             finish(poll, this::followRollout);
         } else if (confirmed) {
             world.mark(WriteMarker.RELEASED);
@@ -146,7 +146,7 @@ final class SimWrite {
                     poll,
                     () -> succeed(
                             verdict.tally(),
-                            verdict.tally().describeAbstentions().orElse("")));
+                            verdict.tally().describeAbstentions().orElse("") + "; " + verdict.reason()));
         } else {
             world.mark(WriteMarker.ROLLED_BACK);
             finish(poll, () -> respond(WriteResponse.parseFailure(Outcome.ROLLED_BACK, verdict.reason())));

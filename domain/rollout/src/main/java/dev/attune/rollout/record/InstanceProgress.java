@@ -80,6 +80,11 @@ public record InstanceProgress(
         return state == InstanceState.APPLIED ? findAbstention().orElse(Answer.withoutUnchecked(reason)) : "";
     }
 
+    /** Returns whether a process may have started with the release, and has not gone back. */
+    public boolean mayRunRelease() {
+        return (restarted || starts > 0) && state != InstanceState.REVERTED;
+    }
+
     public boolean isBackFromRestart() {
         return restarted && state == InstanceState.APPLIED;
     }

@@ -136,8 +136,25 @@ final class RestartsTest extends OrdersOnNode {
         mayStop.complete(true);
 
         assertThat(status).isEqualTo(201);
-        assertThat(ended("repair", number).get("reason").asText()).contains("until their next restart");
+        assertThat(ended("repair", number).get("phase").asText()).isEqualTo("ROLLED_BACK");
         await().until(() -> events.stream().anyMatch(each -> each.endsWith("starts with 3")));
+    }
+
+    @Test
+    void writeThatStopsARollout_restartsOnlyItsCanaryAgain() throws Exception {
+        startThree("stopped");
+        long number = release(
+                "stopped",
+                2,
+                "\"strategy\":\"progressive\",\"stages\":[{\"count\":1,\"seconds\":3600}],\"restart\":{},");
+        await().until(() -> rollout("stopped", number).at("/states/APPLIED").asInt() == 1);
+
+        call("PUT", path("stopped", "a.yaml") + "/keys/port?strategy=immediate", "1");
+
+        assertThat(phaseAtEnd("stopped", number + 1)).isEqualTo("COMMITTED");
+        assertThat(events)
+                .map(each -> each.substring(2))
+                .containsExactly("stops", "starts with 2", "stops", "starts with 1");
     }
 
     @Test

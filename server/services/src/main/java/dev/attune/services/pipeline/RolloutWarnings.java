@@ -4,7 +4,7 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.config.ReleaseKind;
-import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.StoreView;
 import java.util.HashSet;
@@ -46,12 +46,10 @@ final class RolloutWarnings {
     }
 
     private static String describeEnded(StoreView view, String environment, long number) {
-        boolean restarted = RunningRollouts.listProgress(view, environment, number)
-                .anyMatch(each -> each.restarted() && each.state() != InstanceState.REVERTED);
+        boolean restarted =
+                RunningRollouts.listProgress(view, environment, number).anyMatch(InstanceProgress::mayRunRelease);
         return "this write ended rollout " + number + " of " + environment
-                + (restarted
-                        ? "; the instances that it has restarted keep its values until you run attune restart"
-                        : "");
+                + (restarted ? "; the instances that it has restarted restart again if they need to" : "");
     }
 
     private static String describeRunning(FileSnapshot snapshot) {

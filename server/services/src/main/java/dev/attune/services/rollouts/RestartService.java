@@ -56,15 +56,7 @@ public final class RestartService {
         if (unchanged.isEmpty())
             throw new AttuneException(
                     ErrorCode.NOT_FOUND, "There is no application " + application + " in " + environment + ".");
-        RolloutPlan plan = new RolloutPlan(
-                unchanged.stream().limit(FILES_MAX).toList(),
-                new Strategy.Immediate(Deadlines.DEFAULT.applyMillis(), Deadlines.DEFAULT.undoMillis()),
-                caller.name(),
-                message,
-                "",
-                RolloutRequestReader.LOST_MILLIS,
-                "",
-                restarts);
+        RolloutPlan plan = toPlan(unchanged, caller.name(), message, restarts);
         return new Transactions(store).run(view -> {
             RolloutCounter counter = RolloutCounter.read(view, environment);
             RolloutRecord record = RolloutRecord.created(counter.next(), plan, Phase.PENDING, clock.millis());
@@ -74,5 +66,17 @@ public final class RestartService {
             view.commit(List.of(counter.unchanged()), WriteRecords.attachRollout(writes, record, List.of()));
             return record;
         });
+    }
+
+    static RolloutPlan toPlan(List<FileMove> unchanged, String author, String message, RestartPlan restarts) {
+        return new RolloutPlan(
+                unchanged.stream().limit(FILES_MAX).toList(),
+                new Strategy.Immediate(Deadlines.DEFAULT.applyMillis(), Deadlines.DEFAULT.undoMillis()),
+                author,
+                message,
+                "",
+                RolloutRequestReader.LOST_MILLIS,
+                "",
+                restarts);
     }
 }

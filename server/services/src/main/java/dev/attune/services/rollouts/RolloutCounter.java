@@ -9,6 +9,7 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.keyspace.StoreView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,12 +31,15 @@ record RolloutCounter(String environment, long next, long revision) {
         return Compare.modRevisionIs(RolloutKeys.count(environment), revision);
     }
 
-    /** Returns the writes that store the next rollout. */
-    List<Operation> store(RolloutRecord record) {
-        return List.of(
-                Operation.Put.of(
-                        RolloutKeys.count(environment),
-                        new Encoder(10).varint(next).toBytes()),
-                Operation.Put.of(RolloutKeys.record(environment, next), RolloutRecordCodec.encode(record)));
+    /** Returns the writes that store the next rollouts, in the order of their numbers. */
+    List<Operation> store(RolloutRecord... records) {
+        List<Operation> writes = new ArrayList<>();
+        writes.add(Operation.Put.of(
+                RolloutKeys.count(environment),
+                new Encoder(10).varint(next + records.length - 1).toBytes()));
+        for (RolloutRecord each : records)
+            writes.add(
+                    Operation.Put.of(RolloutKeys.record(environment, each.number()), RolloutRecordCodec.encode(each)));
+        return writes;
     }
 }

@@ -12,12 +12,10 @@ import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
-import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
-import dev.attune.rollout.record.Target;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -121,7 +119,7 @@ final class WriteEnding {
                     view.get(RolloutKeys.record(plan.environment(), number)).orElseThrow(view::outdated);
             RolloutRecord running = RolloutRecordCodec.decodeRecord(stored.value());
             if (running.phase() != Phase.QUEUED) running.plan().files().forEach(each -> files.add(each.file()));
-            RolloutRecord ended = toReplaced(view, running, plan.metadata().author());
+            RolloutRecord ended = toReplaced(running, plan.metadata().author());
             parts.add(planEnd(stored, ended, plan.metadata().author()));
             if (!running.phase().isUndo()) stopped.add(ended);
         }
@@ -142,24 +140,14 @@ final class WriteEnding {
         return join(parts);
     }
 
-    /** An ended rollout restarts nobody, so its reason says who still runs its values. */
-    private static String describeRestarted(StoreView view, RolloutRecord running) {
-        if (!running.plan().restarts().isRequested()) return "";
-        boolean any = view.range(RolloutKeys.instances(running.environment(), running.number())).stream()
-                .map(each -> Target.decode(each).progress())
-                .anyMatch(each -> each.restarted() && each.state() != InstanceState.REVERTED);
-        return any ? "; the instances that it has restarted keep its values until their next restart" : "";
-    }
-
-    private RolloutRecord toReplaced(StoreView view, RolloutRecord running, String author) {
+    private RolloutRecord toReplaced(RolloutRecord running, String author) {
         boolean used = running.plan().isPublished()
                 || running.phase() == Phase.STAGE
                 || running.phase() == Phase.DO_COMMIT
                 || running.phase() == Phase.ROLLING_BACK;
         return running.movedTo(
                 used ? Phase.ROLLED_BACK : Phase.ABORTED,
-                (running.phase().isUndo() ? running.reason() : "an urgent write by " + author + " replaced it")
-                        + describeRestarted(view, running),
+                running.phase().isUndo() ? running.reason() : "an urgent write by " + author + " replaced it",
                 audit.millis());
     }
 

@@ -128,14 +128,19 @@ public final class WriteRollouts {
         boolean checked = order.strategy() == WriteStrategy.CHECKED;
         store.requireFeatureIf(checked, ClusterFeature.CHECKED_DELIVERY);
         RolloutCounter counter = RolloutCounter.read(view, scope.environment());
-        PlannedWrites writes = endReplaced(view, order, plan.toWrites(counter.next()));
+        PlannedWrites writes = withEndings(view, order, plan.toWrites(counter.next()));
         RolloutRecord record = RolloutRecord.created(
                 counter.next(),
                 toPlan(order, writes.listMoves(), checked),
                 Phase.PENDING,
                 plan.metadata().timeMillis());
         memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
-        List<Operation> records = new ArrayList<>(counter.store(record));
+        Optional<FollowUpRestart> restart = FollowUpRestart.plan(view, order, counter.next() + 1);
+        List<Operation> records = new ArrayList<>(
+                restart.isEmpty()
+                        ? counter.store(record)
+                        : counter.store(record, restart.get().record()));
+        restart.ifPresent(each -> records.addAll(each.storeTargets()));
         if (!checked) records.addAll(audit.recordFiles(record.plan().author(), record, "started"));
         RolloutId id = new RolloutId(scope.environment(), counter.next());
         return new PreparedWrite(
@@ -158,6 +163,16 @@ public final class WriteRollouts {
 
     /** Returns the writes of an urgent order, together with the end of the rollouts that it replaces. */
     public PlannedWrites endReplaced(StoreView view, InstanceDelivery.Order order, PlannedWrites writes) {
+        if (order.replaced().isEmpty()) return writes;
+        PlannedWrites ending = withEndings(view, order, writes);
+        RolloutCounter counter = RolloutCounter.read(view, order.plan().environment());
+        return FollowUpRestart.plan(view, order, counter.next())
+                .map(restart -> ending.with(List.of(counter.unchanged()), counter.store(restart.record()))
+                        .with(List.of(), restart.storeTargets()))
+                .orElse(ending);
+    }
+
+    private PlannedWrites withEndings(StoreView view, InstanceDelivery.Order order, PlannedWrites writes) {
         if (order.replaced().isEmpty()) return writes;
         Transition.Part end = endings.planReplacement(view, order.plan(), writes, order.replaced());
         return writes.with(end.compares(), end.writes());

@@ -136,11 +136,23 @@ public final class Agent {
 
     /** Records an orderly stop: an instance has closed its last subscription on purpose. Call it only if every node can read dropped targets. */
     public void departed(String environment, InstanceRef instance, long nowMillis) {
+        recordStop(environment, instance, nowMillis, false);
+    }
+
+    /** Like {@link #departed}, after a failed start. A rollout with restarts keeps the instance, so that its next process can get the release. */
+    public void departedAfterFailedStart(String environment, InstanceRef instance, long nowMillis) {
+        recordStop(environment, instance, nowMillis, true);
+    }
+
+    private void recordStop(String environment, InstanceRef instance, long nowMillis, boolean failed) {
         if (byInstance.containsKey(new Name(environment, instance))) return;
         rollouts.all().forEach((id, rollout) -> {
+            if (failed && rollout.record().plan().restarts().isRequested()) return;
             if (id.environment().equals(environment) && rollout.record().phase() != Phase.QUEUED)
                 stops.computeIfAbsent(id, none -> new TreeMap<>())
-                        .put(instance, new Stop(nowMillis, rollout.record().phase() == Phase.PENDING));
+                        .put(
+                                instance,
+                                new Stop(nowMillis, !failed && rollout.record().phase() == Phase.PENDING));
         });
     }
 
@@ -192,6 +204,10 @@ public final class Agent {
             rollouts.all().forEach((id, rollout) -> {
                 Target target = target(id, local);
                 if (target == null) return;
+                // The stored start decides what its process is asked.
+                if (hasUnstoredStart(id, local.instance)
+                        && RestartDirectives.startedWithoutRelease(rollout.record(), local.instance, target.progress()))
+                    return;
                 for (Subscription to : local.subscriptions)
                     findDirective(rollout, to, target.progress()).ifPresent(wanted -> ask(id, to, wanted, due));
             });
@@ -252,8 +268,7 @@ public final class Agent {
                     || target == null
                     || target.progress().starts() >= count.getValue()
                     || !RestartDirectives.countsStart(rollout.record(), count.getKey(), target.progress())) return true;
-            InstanceProgress next = target.progress()
-                    .withStarts(count.getValue(), rollout.record().step());
+            InstanceProgress next = RestartDirectives.afterStart(rollout.record(), target.progress(), count.getValue());
             issueWrite(rollout, count.getKey(), target, next).ifPresent(writes::add);
             return false;
         }));

@@ -12,6 +12,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.TargetPlacement;
 import java.util.Optional;
 
 /** Decides what a node sends to subscriptions that understand restarts, and what their failed starts mean for a rollout. */
@@ -29,8 +30,11 @@ final class RestartDirectives {
             return upgraded && !(plan.strategy() instanceof Strategy.Immediate)
                     ? plan.restarts().scope()
                     : RestartScope.NONE;
-        // A rollback restarts only instances that have started with the release.
-        if (record.phase().isUndo() && !progress.restarted()) return RestartScope.SUPERVISED;
+        // A rollback restarts only instances that have started with the release, or have joined since it began.
+        if (record.phase().isUndo()
+                && !progress.restarted()
+                && progress.starts() == 0
+                && progress.placement().place() == TargetPlacement.BY_HASH) return RestartScope.SUPERVISED;
         // For a client, CHANGED means the keys of its latest update, which may be a later write by its turn.
         return plan.restarts().scope() == RestartScope.CHANGED && progress.state() == InstanceState.RESTARTING
                 ? RestartScope.PENDING
@@ -80,6 +84,14 @@ final class RestartDirectives {
                 && PhaseDirectives.hasRelease(record, instance, progress)
                 && progress.state() != InstanceState.APPLIED
                 && !progress.state().isRefusal();
+    }
+
+    /** Returns the progress of a target with this number of starts. A canary that has started on its own is checked like one that was told to. */
+    static InstanceProgress afterStart(RolloutRecord record, InstanceProgress progress, int starts) {
+        InstanceProgress counted = progress.withStarts(starts, record.step());
+        if (record.phase() != Phase.STAGE || progress.restarted()) return counted;
+        String baseline = progress.state() == InstanceState.RESTART_PENDING ? progress.reason() : "";
+        return counted.advance(InstanceState.RESTARTING, baseline, record.step(), progress.timeMillis());
     }
 
     /** Returns whether the present process is older than the release. A supervisor starts its program without a new subscription. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Ends a rollout after the switch. It commits only when the release runs, so an application that has lost its targets needs new ones. */
 final class Confirmation {
@@ -26,7 +27,7 @@ final class Confirmation {
         if (lost.isEmpty()) return Optional.empty();
         if (FleetRules.needsStart(rollout)) {
             if (input.elapsedMillis() < rollout.record().plan().restarts().timeoutMillis())
-                return enrol(rollout, lost, input);
+                return enrol(rollout, lost::contains, input);
         } else {
             Optional<Transition> added = Coordinator.addTargets(rollout, input);
             if (added.isPresent() || input.elapsedMillis() < FleetRules.RECONNECTION_MILLIS) return added;
@@ -68,12 +69,11 @@ final class Confirmation {
                         : Moves.end(rollout, Phase.COMMITTED, why, input.nowMillis()));
     }
 
-    private static Optional<Transition> enrol(Rollout rollout, Set<String> applications, CoordinatorInput input) {
+    static Optional<Transition> enrol(Rollout rollout, Predicate<String> applications, CoordinatorInput input) {
         List<InstanceChange> changes = new ArrayList<>();
         for (InstanceRef each : input.concerned()) {
             Target known = rollout.targets().get(each);
-            if (!applications.contains(each.application())
-                    || input.absentMillis().containsKey(each)) continue;
+            if (!applications.test(each.application()) || input.absentMillis().containsKey(each)) continue;
             if (known != null && !FleetRules.mayReturn(known.progress())) continue;
             InstanceProgress offered = new InstanceProgress(
                             InstanceState.OFFERED, "", rollout.record().step(), input.nowMillis())

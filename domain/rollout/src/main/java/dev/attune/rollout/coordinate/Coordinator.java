@@ -54,6 +54,7 @@ public final class Coordinator {
         return giveUpOnAbsent(rollout, around, restarts)
                 .or(restarts::dropReplaced)
                 .or(restarts::expire)
+                .or(() -> restarts.enrolForRollback(rollout))
                 .or(() -> failIfNeeded(rollout, around, Map.of()))
                 .or(() -> Confirmation.require(rollout, around))
                 .or(() -> isStageHeld(rollout, around)

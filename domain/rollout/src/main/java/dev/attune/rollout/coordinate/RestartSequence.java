@@ -25,6 +25,8 @@ final class RestartSequence {
     // A process may be killed once or twice for reasons other than the release.
     private static final int STARTS_MAX = 3;
     private static final int HUNG_MAX = 2;
+    // Long enough for a service manager to start a supervisor again, and for an election.
+    private static final long RELOAD_ABSENCE_MILLIS = 30_000;
 
     private final RolloutRecord record;
     private final RestartPlan plan;
@@ -55,12 +57,16 @@ final class RestartSequence {
 
     /** Returns whether a restart explains why a target has no connection. The restart timeout then applies. */
     boolean explainsAbsence(InstanceRef instance) {
+        Target target = targets.get(instance);
+        if (target != null && FleetRules.awaitsStart(record, instance, target.progress())) return true;
         return restartingIds.contains(instance.id()) || (record.phase().isUndo() && restarted.containsKey(instance));
     }
 
+    /** The failure that has caused a rollback says nothing about the earlier release. */
     private boolean hasRestartFailed() {
         return restarted.values().stream()
-                .anyMatch(each -> each.progress().state().isRefusal());
+                .anyMatch(each ->
+                        each.progress().state().isRefusal() && each.progress().step() == record.step());
     }
 
     /**
@@ -123,13 +129,23 @@ final class RestartSequence {
                         target,
                         InstanceState.FAILED,
                         "it keeps restarting; look for an out-of-memory kill or a failed probe"));
+            } else if (restarting
+                    && FleetRules.isReloading(record, progress)
+                    && input.absentMillis().getOrDefault(instance, 0L) >= RELOAD_ABSENCE_MILLIS) {
+                String why = "it was disconnected for " + RolloutReasons.formatMillis(RELOAD_ABSENCE_MILLIS)
+                        + " during its turn";
+                if (!record.phase().isUndo() && input.rules().dropsTargets() && mayGoOnWithout(instance))
+                    return dropProcess(instance.id(), RolloutReasons.describeMissedTurn(why));
+                changes.add(change(instance, target, InstanceState.LOST, why));
             } else if (restarting && input.restartMillis().getOrDefault(instance, 0L) >= plan.timeoutMillis()) {
                 boolean stalled = isStalled(progress);
                 String why = stalled
                         ? RolloutReasons.describeStall(plan.timeoutMillis())
                         : "it was not ready within " + plan.timeoutMillis() / 1000 + " s";
                 if (stalled && mayGoOnWithout(instance)) return dropProcess(instance.id(), why);
-                changes.add(change(instance, target, InstanceState.LOST, why));
+                // The rollback restarts a failed instance, but not a lost one.
+                boolean runsRelease = !stalled && !input.absentMillis().containsKey(instance);
+                changes.add(change(instance, target, runsRelease ? InstanceState.FAILED : InstanceState.LOST, why));
             }
         }
         return Moves.mark(changes);
@@ -160,11 +176,21 @@ final class RestartSequence {
                 .map(each -> each.getValue().progress())
                 .toList();
         if (others.stream().anyMatch(InstanceProgress::isBackFromRestart)) return true;
-        long earlier = others.stream().filter(RolloutReasons::isStalled).count();
+        long earlier = others.stream()
+                .filter(each -> RolloutReasons.isStalled(each) || RolloutReasons.missedTurn(each))
+                .count();
         long remaining =
                 others.stream().filter(each -> !each.state().isRefusal()).count();
         boolean hangs = !input.absentMillis().containsKey(stalled);
         return hangs ? earlier < HUNG_MAX && remaining > 0 : earlier == 0 && remaining > 1;
+    }
+
+    /** Returns the transition that adds to a rollback the instances that have connected during the rollout. They may have started with its release. */
+    Optional<Transition> enrolForRollback(Rollout rollout) {
+        if (record.phase() != Phase.ROLLING_BACK
+                || !plan.isRequested()
+                || input.elapsedMillis() >= FleetRules.RECONNECTION_MILLIS) return Optional.empty();
+        return Confirmation.enrol(rollout, application -> true, input);
     }
 
     /** Returns the transition that starts the next restarts. Call it only when every other target has responded. */

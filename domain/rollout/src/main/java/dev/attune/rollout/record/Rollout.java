@@ -56,6 +56,8 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
     /** Returns whether the coordinator needs to know the instances that are not targets yet. */
     public boolean needsNewcomers() {
         return isFleetChanging()
+                || (record.phase() == Phase.ROLLING_BACK
+                        && record.plan().restarts().isRequested())
                 || (record.phase() == Phase.DO_COMMIT && record.plan().isPublished())
                 || (record.phase() == Phase.DO_COMMIT
                         && targets.values().stream()

@@ -1,5 +1,6 @@
 package dev.attune.rollout.rules;
 
+import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
@@ -37,7 +38,8 @@ import java.util.function.Predicate;
  * </pre>
  *
  * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well, unless a new instance
- * has replaced it. Only a process that started with the release judges a restart, so an instance that dies before its turn is dropped.
+ * has replaced it. Only a process that started with the release judges a restart, so an instance that dies before its turn is dropped, and
+ * one that fails a start with the earlier release keeps its place.
  * An application whose instances have all stopped in an orderly way needs no confirmation, and the result names it.
  * An instance that was broken before the release arrives here as an abstention, and one that only observes is never a target.
  */
@@ -232,7 +234,7 @@ public final class FleetRules {
                 || (record.phase() == Phase.DO_COMMIT
                         && progress.state() == InstanceState.APPLIED
                         && !progress.restarted());
-        if (finished || isRestarting(rollout, instance)) return Optional.empty();
+        if (finished || (isRestarting(rollout, instance) && !isReloading(record, progress))) return Optional.empty();
         // The stop of a new process must not hide that the release has ended its predecessor, or keeps it from
         // starting.
         boolean enrolledLate = record.phase() == Phase.DO_COMMIT
@@ -260,6 +262,21 @@ public final class FleetRules {
         if (record.phase() != Phase.STAGE) return dropped;
         boolean canary = PhaseDirectives.inCohort(record, instance, progress);
         return dropped.withPlacement(dropped.placement().withStop(canary));
+    }
+
+    /** Returns whether a target is a supervisor in its turn. It stays connected while it reloads or restarts its program. */
+    public static boolean isReloading(RolloutRecord record, InstanceProgress progress) {
+        return progress.state() == InstanceState.RESTARTING
+                && (!record.plan().restarts().isRequested()
+                        || Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED)));
+    }
+
+    /** Returns whether a canary of a rollout with restarts was not running at the vote, so that it may need a start to respond. */
+    public static boolean awaitsStart(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        return record.plan().restarts().isRequested()
+                && PhaseDirectives.inCohort(record, instance, progress)
+                && (progress.state() == InstanceState.OFFERED
+                        || (progress.state() == InstanceState.ACCEPTED && progress.abstains()));
     }
 
     /** One process is several targets if it subscribes to several applications. */

@@ -19,6 +19,7 @@ public final class RolloutReasons {
     static final String NOT_RESTARTED = "it did not restart: ";
 
     private static final String STALLED = NOT_RESTARTED + "no new process started within ";
+    private static final String MISSED_TURN = NOT_RESTARTED + "its host vanished: ";
     private static final String REJECTED = " rejected the release";
     private static final String FAILED = " could not apply the release";
     private static final String LOST = " is unresponsive";
@@ -77,6 +78,16 @@ public final class RolloutReasons {
     /** Returns whether a target has the reason of {@link #describeStall}. */
     public static boolean isStalled(InstanceProgress progress) {
         return progress.state() == InstanceState.LOST && progress.reason().startsWith(STALLED);
+    }
+
+    /** Returns the reason of a supervisor that has vanished during its turn. */
+    public static String describeMissedTurn(String absence) {
+        return MISSED_TURN + absence;
+    }
+
+    /** Returns whether a target has the reason of {@link #describeMissedTurn}. */
+    public static boolean missedTurn(InstanceProgress progress) {
+        return progress.dropped() && progress.reason().startsWith(MISSED_TURN);
     }
 
     static boolean missedRestart(InstanceProgress progress) {

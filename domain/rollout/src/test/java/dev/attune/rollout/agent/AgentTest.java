@@ -351,7 +351,22 @@ final class AgentTest {
     }
 
     @Test
+    void stopAfterAFailedStart_keepsTheTargetOfARolloutWithRestarts() {
+        requestRestarts();
+        begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
+
+        agent.departedAfterFailedStart("prod", ONE, 5);
+
+        assertThat(agent.writes(5)).isEmpty();
+    }
+
+    private void requestRestarts() {
+        record = record.withPlan(record.plan().withRestarts(RestartPlan.DEFAULT.withScope(RestartScope.CHANGED)));
+    }
+
+    @Test
     void stopForARestart_dropsNobody() {
+        requestRestarts();
         begin(InstanceState.RESTARTING, Phase.DO_COMMIT);
 
         agent.departed("prod", ONE, 5);

@@ -61,13 +61,57 @@ final class RestartSequenceTest {
     }
 
     @Test
-    void newProcessThatIsNeverReady_stopsAllFurtherRestarts() {
-        Scene scene = afterSwitch().answer(0, APPLIED).start(1).restarting(1, 5_000);
+    void rollback_restartsAnUnreadyProcess_andAnInstanceThatHasJoined() {
+        Scene scene = afterSwitch().start(0).connect(3).restarting(0, 5_000).restarting(0, 0);
         assertThat(scene.record().reason()).contains("not ready within 5 s");
 
-        scene.answer(2, REVERTED).answer(0, RESTART_PENDING);
+        scene.answer(1, REVERTED).answer(2, REVERTED).answer(3, RESTART_PENDING);
+        assertThat(scene.answer(0, RESTART_PENDING).state(0)).isEqualTo(RESTARTING);
+        assertThat(scene.answer(0, REVERTED).state(3)).isEqualTo(RESTARTING);
+    }
+
+    @Test
+    void failedRestartInARollback_stopsAllFurtherRestarts() {
+        Scene scene = afterSwitch().answer(0, APPLIED).answer(1, FAILED);
+
+        scene.answer(2, REVERTED).answer(0, RESTART_PENDING).answer(1, FAILED);
+
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLED_BACK);
         assertThat(scene.progress(0).reason()).contains("needs a restart to use the earlier release");
+    }
+
+    @Test
+    void canaryInACrashLoop_staysChosenUntilTheRestartTimeout() {
+        Scene scene = new Scene(Samples.progressive(Strategy.Tolerance.NONE).withRestarts(RESTARTS), 2)
+                .run()
+                .abstain(0, ACCEPTED)
+                .abstain(1, ACCEPTED);
+        int canary = scene.canaries().get(0);
+
+        assertThat(scene.absent(canary, 4_999).elapsed(4_999).canaries()).containsExactly(canary);
+        assertThat(scene.elapsed(5_000).canaries()).containsExactly(1 - canary);
+    }
+
+    @Test
+    void hostThatVanishesInItsTurn_isSkippedSoon_butASecondOneRollsBack() {
+        Scene scene = reloading().absent(0, 29_999);
+        assertThat(scene.state(1)).isEqualTo(RESTART_PENDING);
+
+        assertThat(scene.absent(0, 30_000).state(1)).isEqualTo(RESTARTING);
+        assertThat(scene.absent(1, 30_000).record().phase()).isEqualTo(Phase.ROLLING_BACK);
+    }
+
+    @Test
+    void hostThatStopsInItsTurn_passesTheTurnOn() {
+        assertThat(reloading().depart(Samples.instance(0)).state(1)).isEqualTo(RESTARTING);
+    }
+
+    private static Scene reloading() {
+        return new Scene(Samples.atomic(Quorum.ALL), 4)
+                .run()
+                .all(ACCEPTED)
+                .all(PREPARED)
+                .all(RESTART_PENDING);
     }
 
     @Test

@@ -128,8 +128,9 @@ final class RolloutAgent {
         agent.killed(seat.environment, seat.instance);
     }
 
-    void departed(LocalSubscription seat) {
-        agent.departed(seat.environment, seat.instance, clock.millis());
+    void departed(LocalSubscription seat, boolean failedToStart) {
+        if (failedToStart) agent.departedAfterFailedStart(seat.environment, seat.instance, clock.millis());
+        else agent.departed(seat.environment, seat.instance, clock.millis());
     }
 
     void answered(long id, Answer answer) {

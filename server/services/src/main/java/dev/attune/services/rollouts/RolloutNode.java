@@ -141,12 +141,12 @@ public final class RolloutNode implements Voters {
     }
 
     /** Until all nodes are upgraded, the instance counts as lost like any other that disconnects. */
-    private void noteDeparture(RolloutAgent.LocalSubscription local) {
+    private void noteDeparture(RolloutAgent.LocalSubscription local, boolean failedToStart) {
         if (rollouts.isEmpty()) return;
         var unused = keyspace.requireFeature(ClusterFeature.DEPARTURES)
                 .thenRunAsync(
                         () -> {
-                            agent.departed(local);
+                            agent.departed(local, failedToStart);
                             settleSoon();
                         },
                         lane);
@@ -196,11 +196,14 @@ public final class RolloutNode implements Voters {
         return new Seat() {
             private final AtomicInteger queued = new AtomicInteger();
             private volatile boolean orderly;
+            private volatile boolean failedToStart;
 
             @Override
             public boolean offer(Answer answer) {
                 Reservation counted = memory.reservation();
                 long bytes = RolloutSizes.estimateResponse(answer);
+                // A supervisor outlives the failed start of its program.
+                if (answer.kind() == Answer.Kind.REVERTED) failedToStart = false;
                 if (queued.get() > TOLERATED_RESPONSES && !memory.admitOptional(bytes)) return false;
                 counted.resize(bytes);
                 queued.incrementAndGet();
@@ -215,6 +218,7 @@ public final class RolloutNode implements Voters {
 
             @Override
             public void startFailed(String cause) {
+                failedToStart = true;
                 lane.execute(() -> {
                     agent.startFailed(local, cause);
                     settleSoon();
@@ -230,7 +234,7 @@ public final class RolloutNode implements Voters {
             public void left() {
                 lane.execute(() -> {
                     if (agent.left(id) && !orderly) agent.killed(local);
-                    if (orderly) noteDeparture(local);
+                    if (orderly) noteDeparture(local, failedToStart);
                     if (!rollouts.isEmpty()) settleSoon();
                 });
             }

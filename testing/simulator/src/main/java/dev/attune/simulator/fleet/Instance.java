@@ -28,6 +28,8 @@ final class Instance implements Participant.Program {
     private boolean cutOff;
     private boolean returned;
     private int life;
+    // The life whose start will fail.
+    private int doomedLife;
     private int stopsSinceReady;
     private long diskBusyUntil;
 
@@ -92,8 +94,29 @@ final class Instance implements Participant.Program {
     /** Kills a process that still runs with outdated values, as a failed liveness probe does. It may stay away for long. */
     void killIfBroken() {
         Map<Coordinate, Long> started = startedWith();
+        if (started != null && failsStart(started)) {
+            crashFor(100_000);
+            return;
+        }
         if (started == null || started.equals(inForce()) || chance.below(2) == 0) return;
         crashFor(chance.below(2) == 0 ? OUTAGE : 100_000);
+    }
+
+    /** Every other instance of an incident cannot even start until it gets the repair. */
+    private boolean failsStart(Map<Coordinate, Long> state) {
+        return number % 2 == 0 && fleet.judge().repairs().lacksRepair(state);
+    }
+
+    /** A start that waits for a dead database takes a while to fail. It then reports that, and closes its client. */
+    private void failStartLater(SimSession from) {
+        doomedLife = life;
+        int of = life;
+        fleet.time().after(chance.between(100_000, 400_000), () -> {
+            if (life != of) return;
+            from.reportStartFailure();
+            from.depart();
+            crashFor(chance.between(30_000, 100_000));
+        });
     }
 
     private void crashFor(long span) {
@@ -170,6 +193,10 @@ final class Instance implements Participant.Program {
     void received(SimSession from, InstanceMessage message) {
         Participant own = process;
         if (own == null || from != session) return;
+        if (doomedLife == life) {
+            if (message instanceof InstanceMessage.Ask ask) own.abstainWhileStarting(ask.directive());
+            return;
+        }
         if (message instanceof InstanceMessage.Update update) {
             if (isRestartable() && own.startedWith() == null) {
                 startWith(own, from, update);
@@ -216,6 +243,10 @@ final class Instance implements Participant.Program {
     /** An instance that cannot use a release finds that out only when it starts. It does not always report it. */
     private void startWith(Participant own, SimSession from, InstanceMessage.Update update) {
         if (update.revision() < disk.revision()) return;
+        if (failsStart(update.state())) {
+            failStartLater(from);
+            return;
+        }
         if (fleet.judge().repairs().killsStart(ref, update.state())) {
             crashFor(chance.between(300_000, 600_000));
             return;

@@ -73,6 +73,10 @@ final class Participant {
         return startedWith;
     }
 
+    void abstainWhileStarting(Directive directive) {
+        core.abstainWhileStarting(directive).ifPresent(program::say);
+    }
+
     void ready() {
         core.ready().forEach(each -> directed(new InstanceMessage.Ask(each, Map.of())));
     }

@@ -2,10 +2,12 @@ package dev.attune.simulator.fleet;
 
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.simulator.judge.BrokenInvariant;
@@ -66,6 +68,30 @@ final class RepairInvariants {
             return true;
         }
         return false;
+    }
+
+    /** Returns whether a staged rollout is repairing the incident, and this state does not have its release. */
+    boolean lacksRepair(Map<Coordinate, Long> state) {
+        for (Board.Entry each : board.running()) {
+            RolloutRecord record = each.record();
+            if (!incident
+                    || record == null
+                    || !(record.plan().strategy() instanceof Strategy.Progressive)
+                    || record.phase().isUndo()
+                    || record.phase() == Phase.QUEUED) continue;
+            FileMove move = record.plan().files().get(0);
+            if (state.getOrDefault(move.file(), 0L) != move.after()) return true;
+        }
+        return false;
+    }
+
+    /** Checks a committed change of a target. In an incident, a process shuts down only for its restart or after a failed start. */
+    void checkTarget(RolloutRecord record, InstanceRef instance, InstanceProgress former, InstanceProgress next) {
+        if (!incident || !PhaseDirectives.inCohort(record, instance, former)) return;
+        if (next.dropped() && !former.restarted() && next.reason().startsWith("it shut down"))
+            throw new BrokenInvariant(Invariant.REPAIR_STAYS, instance + " is dropped for a start without the release");
+        if (next.state() == InstanceState.APPLIED && next.starts() > 0 && !next.restarted())
+            throw new BrokenInvariant(Invariant.SOMEBODY_RAN_IT, instance + " passes without the checks of a restart");
     }
 
     void started(Map<Coordinate, Long> state) {

@@ -4,6 +4,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.simulator.judge.BrokenInvariant;
@@ -44,6 +45,8 @@ final class RestartInvariants {
         if (state != InstanceState.RESTARTING) return;
         turns.add(record.number() + " " + instance);
         if (record.phase().isUndo()) reach.mark(RolloutMarker.RESTARTED_IN_ROLLBACK);
+        // A canary that starts on its own takes no running instance down.
+        if (record.phase() == Phase.STAGE && target.progress().starts() > 0) return;
         require(before == InstanceState.RESTART_PENDING, instance + " restarts although it was " + before);
         long restarting = targets(record.number()).values().stream()
                 .filter(each -> each.progress().state() == InstanceState.RESTARTING)

@@ -230,6 +230,7 @@ final class RolloutChecker {
                     case REVERTED -> Answer.Kind.REVERTED;
                 };
         restarts.checkTarget(record, instance, former, target);
+        if (former != null) repairs.checkTarget(record, instance, former.progress(), target.progress());
         if (claimed == null) {
             if (target.progress().state() == InstanceState.LOST) reach.mark(RolloutMarker.COUNTED_LOST);
         } else if (!isExplainedByRestart(record, instance, target, former)

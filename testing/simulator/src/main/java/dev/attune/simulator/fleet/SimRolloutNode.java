@@ -257,7 +257,9 @@ final class SimRolloutNode {
     void departed(SimSession session) {
         if (sessions.remove(session.id()) == null) return;
         agent.unsubscribed(session.id());
-        if (fleet.parts().noticesStops())
+        if (session.hasFailedToStart())
+            agent.departedAfterFailedStart("prod", session.ref(), fleet.time().now() / 1_000);
+        else if (fleet.parts().noticesStops())
             agent.departed("prod", session.ref(), fleet.time().now() / 1_000);
         advance();
     }

@@ -20,6 +20,7 @@ final class SimSession {
     private long lastDown;
     private long lastUp;
     private boolean closed;
+    private boolean failedToStart;
     private @Nullable Map<Coordinate, Long> lastSent;
 
     SimSession(EventHeap time, SeededRandom chance, long id, SimRolloutNode node, Instance instance) {
@@ -49,6 +50,10 @@ final class SimSession {
         return node;
     }
 
+    boolean hasFailedToStart() {
+        return failedToStart;
+    }
+
     boolean isClosed() {
         return closed;
     }
@@ -75,6 +80,7 @@ final class SimSession {
 
     /** Reports a failed start. The process waits for the response, so the report arrives although the session ends. */
     void reportStartFailure() {
+        failedToStart = true;
         time.after(latency, () -> node.receive(() -> node.startFailed(this)));
     }
 

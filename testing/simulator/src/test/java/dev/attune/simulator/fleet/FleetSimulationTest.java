@@ -41,6 +41,14 @@ final class FleetSimulationTest {
     }
 
     @Test
+    void incidents_areRepaired() throws InterruptedException {
+        SeedSummary summary = new SeedSummary();
+        new SeedRunner(number -> FleetSimulation.run(20 * number + 4), 2, 3).run(1, QUICK_SEEDS, summary);
+        assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
+                .isEmpty();
+    }
+
+    @Test
     void one_seed_run_twice_does_the_same() {
         for (long seed : List.of(3L, 77L, 4_711L)) {
             SeedResult first = FleetSimulation.run(seed);

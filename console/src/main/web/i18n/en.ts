@@ -544,7 +544,7 @@ export const en = {
   instancesDied: (died: number, all: number) => `${died} of ${all} instances died`,
   afterReleases: (count: number, first: string) =>
     count > 1 ? `after ${count} releases, starting with ${first}` : `after ${first}`,
-  suspectRelease: (file: string, release: number) => `r${release} of ${file}`,
+  suspectRelease: (file: string, release: number) => (release ? `r${release} of ${file}` : `the deletion of ${file}`),
   unreadableRelease: "a release of a file that you may not read",
   rollbackEndsRollout: (rollout: number) => `Also ends rollout ${rollout}, and rolls it back in all its files.`,
   requestLeavesRollout: (rollout: number) =>

@@ -526,7 +526,7 @@ export const zh: Words = {
   instancesDied: (died, all) => `${all} 个实例中有 ${died} 个异常退出`,
   afterReleases: (count, first) =>
     count > 1 ? `发生在 ${count} 次发布之后，最早的是 ${first}` : `发生在 ${first} 之后`,
-  suspectRelease: (file, release) => `${file} 的 r${release}`,
+  suspectRelease: (file, release) => (release ? `${file} 的 r${release}` : `删除 ${file}`),
   unreadableRelease: "你无权读取的文件的一次发布",
   rollbackEndsRollout: (rollout) => `同时会结束发布单 ${rollout}，并回滚其所有文件。`,
   requestLeavesRollout: (rollout) => `提交审批不会停止发布单 ${rollout}，请在其页面中止。`,

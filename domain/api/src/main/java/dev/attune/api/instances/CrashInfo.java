@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.attune.api.files.FileLocation;
 import org.jspecify.annotations.Nullable;
 
-/** The earliest of the releases after which most instances of an application died. Its location and number are absent if the caller may not read the file. */
+/** The earliest of the releases after which most instances of an application died. Its location and number are absent if the caller may not read the file. The number 0 is a deletion. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CrashInfo(
         String environment,

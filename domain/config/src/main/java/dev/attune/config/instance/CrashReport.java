@@ -23,10 +23,18 @@ public record CrashReport(
     /**
      * A release of one of the application's files, or of a file that it imports.
      *
-     * @param timeMillis epoch milliseconds
+     * @param release 0 for the deletion of the file
+     * @param timeMillis the time of its write, in epoch milliseconds
      * @param created whether going back before it deletes a file
+     * @param write the number of its write; 0 in the report of an earlier version
+     * @param reachedMillis when the instances got it, which in a rollout is later than its write
      */
-    public record Suspect(Coordinate file, long release, long timeMillis, boolean created) {}
+    public record Suspect(
+            Coordinate file, long release, long timeMillis, boolean created, long write, long reachedMillis) {
+        public Suspect {
+            reachedMillis = Math.max(timeMillis, reachedMillis);
+        }
+    }
 
     public static Bytes key(InstanceScope application) {
         return SystemKeys.of(FOLDER + application.toPrefix());
@@ -41,7 +49,12 @@ public record CrashReport(
         return new CrashReport(
                 application,
                 new Suspect(
-                        suspect.file, suspect.release, suspect.timeMillis, suspect.created || later.suspect.created),
+                        suspect.file,
+                        suspect.release,
+                        suspect.timeMillis,
+                        suspect.created || later.suspect.created,
+                        suspect.write,
+                        suspect.reachedMillis),
                 Stream.concat(times.stream(), later.times.stream()).distinct().toList(),
                 later.died,
                 later.instances,
@@ -49,6 +62,9 @@ public record CrashReport(
     }
 
     public String describe() {
+        if (suspect.release == 0)
+            return died + " of " + instances + " instances of " + suspect.file.environment() + "/" + application
+                    + " died after the deletion of " + suspect.file;
         if (times.size() > 1)
             return died + " of " + instances + " instances of " + suspect.file.environment() + "/" + application
                     + " died after " + times.size() + " releases, starting with release " + suspect.release + " of "
@@ -57,9 +73,12 @@ public record CrashReport(
                 + " died after release " + suspect.release + " of " + suspect.file;
     }
 
-    /** Returns the command that puts the application back before the earliest release. */
+    /** Returns the command that undoes the write, or after several, puts the application back before the earliest. */
     public String toUndoCommand() {
+        if (times.size() == 1 && suspect.write != 0)
+            return "attune rollback " + suspect.file.environment() + " --write " + suspect.write;
         return "attune rollback " + suspect.file.environment() + "/" + application + " --to "
-                + Instant.ofEpochMilli(suspect.timeMillis) + " --shared" + (suspect.created ? " --delete-new" : "");
+                + Instant.ofEpochMilli(suspect.timeMillis) + " --shared --secrets"
+                + (suspect.created ? " --delete-new" : "");
     }
 }

@@ -5,11 +5,9 @@ import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
-import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.model.config.Release;
-import dev.attune.model.config.ReleaseKind;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -51,7 +49,7 @@ public final class CrashDetector {
     private static final Logger LOG = LoggerFactory.getLogger(CrashDetector.class);
     // Instances need time to reconnect, and supervisors to replace them.
     private static final int ROUNDS_TO_CONFIRM = 6;
-    private static final int RELEASES_MAX = 20;
+
     private static final long WINDOW_MILLIS = Duration.ofMinutes(10).toMillis();
 
     private final KeyspaceClient store;
@@ -60,6 +58,8 @@ public final class CrashDetector {
     private final Function<Bytes, List<CompletableFuture<Bytes>>> peers;
     private final Clock clock;
     private final Map<InstanceScope, Integer> confirmations = new HashMap<>();
+    // By environment, so that a round reads the audit log once.
+    private final Map<String, RecentWrites> writes = new HashMap<>();
 
     /** @param peers sends a request to {@link LostConnections#respond} on every other node */
     public CrashDetector(
@@ -78,6 +78,7 @@ public final class CrashDetector {
     public void runRound() {
         Set<InstanceScope> applications = local.listApplications();
         confirmations.keySet().retainAll(applications);
+        writes.clear();
         for (InstanceScope each : applications) {
             try {
                 CrashReport found = findCrash(each).orElse(null);
@@ -93,11 +94,10 @@ public final class CrashDetector {
     }
 
     private Optional<CrashReport> findCrash(InstanceScope application) {
-        long now = clock.millis();
-        Map<CrashReport.Suspect, Long> suspects = new Transactions(store)
-                .read(ReadLevel.STALE, view -> findSuspects(view, application, now - WINDOW_MILLIS));
-        local.forget(application, loss -> suspects.keySet().stream()
-                .noneMatch(each -> each.timeMillis() <= loss.lostMillis()));
+        long since = clock.millis() - WINDOW_MILLIS;
+        Transactions reads = new Transactions(store);
+        Map<Coordinate, Long> moved = reads.read(ReadLevel.STALE, view -> findMoved(view, application, since));
+        local.forget(application, loss -> moved.isEmpty() || loss.lostMillis() < since);
         List<Loss> losses = new ArrayList<>(local.list(application));
         if (losses.isEmpty()) return Optional.empty();
         for (CompletableFuture<Bytes> each : peers.apply(Records.write(application)))
@@ -111,18 +111,32 @@ public final class CrashDetector {
         Map<String, Long> connected = new HashMap<>();
         for (InstanceRecord each : fleet.value())
             if (each.votes()) connected.merge(each.spec().id(), each.connectedMillis(), Math::min);
+        List<CrashReport.Suspect> suspects = reads.read(ReadLevel.STALE, view -> listSuspects(view, moved, since));
+        // Of the writes that the instances have only started with, the last one is the likely cause.
+        List<CrashReport.Suspect> last =
+                suspects.stream().max(Comparator.comparingLong(CrashReport.Suspect::reachedMillis)).stream()
+                        .toList();
+        return toReport(application, suspects, moved, each -> CrashTally.count(each, losses, connected))
+                .or(() -> toReport(application, last, moved, each -> CrashTally.countStarted(each, losses, connected)));
+    }
+
+    private static Optional<CrashReport> toReport(
+            InstanceScope application,
+            List<CrashReport.Suspect> suspects,
+            Map<Coordinate, Long> moved,
+            Function<CrashReport.Suspect, CrashTally> deaths) {
         List<CrashReport> reports = new ArrayList<>();
-        suspects.forEach((suspect, current) -> {
-            CrashTally tally = CrashTally.count(suspect, losses, connected);
-            if (tally.isMost())
+        for (CrashReport.Suspect suspect : suspects) {
+            CrashTally tally = deaths.apply(suspect);
+            if (tally.isAlarming())
                 reports.add(new CrashReport(
                         application.application(),
                         suspect,
                         List.of(suspect.timeMillis()),
                         tally.died(),
                         tally.instances(),
-                        current));
-        });
+                        moved.getOrDefault(suspect.file(), 0L)));
+        }
         return reports.stream()
                 .sorted(Comparator.comparingLong(each -> each.suspect().timeMillis()))
                 .reduce(CrashReport::merge);
@@ -136,33 +150,23 @@ public final class CrashDetector {
                 .sum();
     }
 
-    /** Returns the recent releases that the application reads and no rollback has undone, each with the current release of its file. */
-    private static Map<CrashReport.Suspect, Long> findSuspects(
-            StoreView view, InstanceScope application, long sinceMillis) {
-        ImportGraph graph = new ImportGraph(view, application.environment());
-        Map<CrashReport.Suspect, Long> suspects = new LinkedHashMap<>();
-        graph.findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()))
+    /** Returns the files that the application reads and that may have changed recently, each with its current release. */
+    private static Map<Coordinate, Long> findMoved(StoreView view, InstanceScope application, long sinceMillis) {
+        Map<Coordinate, Long> moved = new LinkedHashMap<>();
+        new ImportGraph(view, application.environment())
+                .findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()))
                 .forEach((file, pointer) -> {
-                    // A rollout in progress judges its instances itself.
-                    if (pointer.timeMillis() < sinceMillis || pointer.findRollout() != 0 || PolicyTexts.isPolicy(file))
-                        return;
-                    long number = pointer.stable();
-                    // After a rollback, the digest of the content that it has restored.
-                    String restored = null;
-                    for (int i = 0; i < RELEASES_MAX && number > 0; i++) {
-                        Release release = graph.readRelease(file, number)
-                                .map(StoredRelease::release)
-                                .orElse(null);
-                        if (release == null || release.timeMillis() < sinceMillis) return;
-                        if (restored == null || restored.equals(release.sha256()))
-                            restored = release.kind() == ReleaseKind.ROLLBACK ? release.sha256() : null;
-                        if (restored == null && release.kind() != ReleaseKind.TUNING)
-                            suspects.put(
-                                    new CrashReport.Suspect(file, number, release.timeMillis(), release.parent() == 0),
-                                    pointer.stable());
-                        number = release.parent();
-                    }
+                    if (pointer.timeMillis() >= sinceMillis && !PolicyTexts.isPolicy(file))
+                        moved.put(file, pointer.stable());
                 });
+        return moved;
+    }
+
+    private List<CrashReport.Suspect> listSuspects(StoreView view, Map<Coordinate, Long> files, long sinceMillis) {
+        List<CrashReport.Suspect> suspects = new ArrayList<>();
+        files.forEach((file, current) -> suspects.addAll(
+                writes.computeIfAbsent(file.environment(), name -> new RecentWrites(view, name, sinceMillis))
+                        .listSuspects(view, file, current)));
         return suspects;
     }
 

@@ -6,9 +6,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 
-/** How many of the instances that got a release have died since, and were not replaced. */
-record CrashTally(int died, int instances) {
+/**
+ * How many of the instances that got a release have died since, and were not replaced.
+ *
+ * @param failing whether starts have failed, or new processes have died too
+ */
+record CrashTally(int died, int instances, boolean failing) {
     private static final int LOOP_DEATHS = 2;
 
     /**
@@ -17,12 +22,37 @@ record CrashTally(int died, int instances) {
      * @param connected the time of each present connection, by instance
      */
     static CrashTally count(CrashReport.Suspect suspect, List<Loss> losses, Map<String, Long> connected) {
-        long released = suspect.timeMillis();
+        return countAt(suspect.reachedMillis(), suspect, losses, connected);
+    }
+
+    /** Counts the processes that have started with the release, as after a deployment. A single one may have been a job. */
+    static CrashTally countStarted(CrashReport.Suspect suspect, List<Loss> losses, Map<String, Long> connected) {
+        List<Loss> later = losses.stream()
+                .filter(each -> each.newProcess() && each.connectedMillis() > suspect.reachedMillis())
+                .toList();
+        CrashTally none = new CrashTally(0, 0, false);
+        // Undoing the first release of a file would leave a new application without it.
+        if (later.isEmpty() || suspect.created()) return none;
+        return LongStream.of(
+                        later.stream().mapToLong(Loss::lostMillis).min().orElseThrow() - 1,
+                        later.stream().mapToLong(Loss::connectedMillis).max().orElseThrow())
+                .mapToObj(moment -> countAt(moment, suspect, later, connected))
+                .filter(each ->
+                        each.isAlarming() && (each.died > 1 || later.stream().anyMatch(Loss::failedStart)))
+                .findFirst()
+                .orElse(none);
+    }
+
+    /** Counts the instances that were connected at a moment at which the release was current. */
+    private static CrashTally countAt(
+            long released, CrashReport.Suspect suspect, List<Loss> losses, Map<String, Long> connected) {
         Set<String> lost = new HashSet<>();
         int laterDeaths = 0;
+        boolean failedStart = false;
         for (Loss each : losses) {
             if (each.lostMillis() < released
                     || !each.overlays().contains(suspect.file().cluster())) continue;
+            failedStart |= each.failedStart();
             if (each.connectedMillis() <= released) lost.add(each.instance());
             else if (each.newProcess()) laterDeaths++;
         }
@@ -30,10 +60,12 @@ record CrashTally(int died, int instances) {
         int survivors = (int)
                 connected.values().stream().filter(since -> since <= released).count();
         int replacements = laterDeaths >= LOOP_DEATHS * lost.size() ? 0 : connected.size() - survivors;
-        return new CrashTally(Math.max(0, lost.size() - replacements), lost.size() + survivors);
+        return new CrashTally(
+                Math.max(0, lost.size() - replacements), lost.size() + survivors, failedStart || laterDeaths > 0);
     }
 
-    boolean isMost() {
-        return 2 * died > instances;
+    /** While a quarter of the instances run well with the release, a scale-down explains the others as well as a crash does. */
+    boolean isAlarming() {
+        return failing ? 2 * died > instances : 4 * died > 3 * instances;
     }
 }

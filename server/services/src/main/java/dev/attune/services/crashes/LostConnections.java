@@ -18,12 +18,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The subscriptions of this node that ended although their client did not close them. They stay in memory, so a node that stops leaves none
+ * The subscriptions of this node that ended although their client did not close them, or after a failed start. They stay in memory, so a node that stops leaves none
  * behind. Thread-safe; never blocks.
  */
 public final class LostConnections {
     // All of them fit in one message between nodes.
     private static final int LOSSES_MAX = 5_000;
+    // A supervisor outlives the failed start of its program, and may stop in an orderly way later.
+    private static final long FAILED_EXIT_MILLIS = 5_000;
 
     private final Clock clock;
     // Guarded by this.
@@ -35,9 +37,15 @@ public final class LostConnections {
      *
      * @param overlays the overlays in which the instance looks for files
      * @param newProcess whether it was the first connection of its process
+     * @param failedStart whether the process ended after it had reported a failed start
      */
     public record Loss(
-            String instance, List<String> overlays, boolean newProcess, long connectedMillis, long lostMillis) {}
+            String instance,
+            List<String> overlays,
+            boolean newProcess,
+            long connectedMillis,
+            long lostMillis,
+            boolean failedStart) {}
 
     public LostConnections(Clock clock) {
         this.clock = clock;
@@ -105,6 +113,7 @@ public final class LostConnections {
         private final Voters.Seat next;
         private final long connectedMillis = clock.millis();
         private volatile boolean ended;
+        private volatile long failedMillis;
 
         WatchedSeat(InstanceSpec spec, boolean newProcess, Voters.Seat next) {
             this.spec = spec;
@@ -119,7 +128,12 @@ public final class LostConnections {
 
         @Override
         public void startFailed(String cause) {
+            failedMillis = clock.millis();
             next.startFailed(cause);
+        }
+
+        private boolean hasJustFailed() {
+            return clock.millis() - failedMillis < FAILED_EXIT_MILLIS;
         }
 
         @Override
@@ -130,7 +144,8 @@ public final class LostConnections {
                         Lookup.order(spec.cluster(), spec.dataCentre()),
                         newProcess,
                         connectedMillis,
-                        clock.millis());
+                        clock.millis(),
+                        hasJustFailed());
                 ended = true;
                 add(new InstanceScope(spec.environment(), spec.application()), now);
             }
@@ -139,7 +154,7 @@ public final class LostConnections {
 
         @Override
         public void departed() {
-            ended = true;
+            if (!hasJustFailed()) ended = true;
             next.departed();
         }
     }

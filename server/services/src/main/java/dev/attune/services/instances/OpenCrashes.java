@@ -24,11 +24,12 @@ public final class OpenCrashes {
     /** A rollback past the earliest release ends a report. A new content of that file does once an instance is back. */
     public static boolean isOpen(KeyspaceClient store, CrashReport report, long nowMillis, boolean hasInstances) {
         CrashReport.Suspect suspect = report.suspect();
-        if (nowMillis - suspect.timeMillis()
+        if (nowMillis - suspect.reachedMillis()
                 > (hasInstances ? SHOWN_WITH_INSTANCES : SHOWN_WITHOUT_INSTANCES).toMillis()) return false;
         long current = store.one(FileKeys.pointer(suspect.file()), ReadLevel.STALE)
                 .map(each -> Pointer.decode(each).stable())
                 .orElse(0L);
+        if (suspect.release() == 0) return current == 0;
         if (current <= report.current()) return current >= suspect.release();
         Set<String> suspected = new HashSet<>();
         AtomicBoolean open = new AtomicBoolean(true);

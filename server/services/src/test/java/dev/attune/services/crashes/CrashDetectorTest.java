@@ -10,8 +10,10 @@ import dev.attune.access.Verb;
 import dev.attune.api.files.FileLocation;
 import dev.attune.api.instances.CrashInfo;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.release.GrayDraft;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.RestartScope;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +56,9 @@ final class CrashDetectorTest {
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
     private final StoreKeyspace keyspace = new StoreKeyspace();
     private final KeyspaceClient store = new KeyspaceClient(keyspace);
-    private final PublishService files = FileServices.create(keyspace, clock).publisher();
+    private final FileServices services = FileServices.create(keyspace, clock);
+    private final PublishService files = services.publisher();
+    private long write;
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
     private final List<LostConnections> nodes = List.of(new LostConnections(clock), new LostConnections(clock));
     private final CrashDetector detector = new CrashDetector(
@@ -65,6 +70,11 @@ final class CrashDetectorTest {
     private List<Connection> fleet = List.of();
 
     private record Connection(InstanceRegistry.Entry entry, Voters.Seat seat) {
+        void depart() {
+            seat.departed();
+            lose();
+        }
+
         void lose() {
             entry.left();
             seat.left();
@@ -84,7 +94,7 @@ final class CrashDetectorTest {
         pass(5);
         fleet = connect("a", 5, true);
         pass(5);
-        files.set(ADMIN, SHARED, "mb", "512", WHY);
+        write = files.set(ADMIN, SHARED, "mb", "512", WHY).revision();
         pass(5);
     }
 
@@ -117,9 +127,9 @@ final class CrashDetectorTest {
 
     @Test
     void majorityThatDies_isReported_untilTheRollback() {
-        fleet.subList(0, 2).forEach(Connection::lose);
-        assertThat(pass(60)).isEmpty();
-        fleet.get(2).lose();
+        fleet.subList(0, 3).forEach(Connection::lose);
+        assertThat(pass(60)).as("a scale-down").isEmpty();
+        fleet.get(3).lose();
 
         assertThat(pass(60))
                 .containsExactly(new CrashInfo(
@@ -129,9 +139,9 @@ final class CrashDetectorTest {
                         2L,
                         1,
                         "2030-01-01T00:00:10Z",
-                        3,
+                        4,
                         5,
-                        "attune rollback prod/orders --to 2030-01-01T00:00:10Z --shared"));
+                        "attune rollback prod --write " + write));
         files.rollback(ADMIN, SHARED, 1, WHY);
         fleet.forEach(Connection::lose);
         assertThat(pass(60)).isEmpty();
@@ -160,7 +170,7 @@ final class CrashDetectorTest {
         files.rollback(ADMIN, SHARED, 2, WHY);
         assertThat(pass(5))
                 .extracting(CrashInfo::undo)
-                .containsExactly("attune rollback prod/orders --to 2030-01-01T00:00:10Z --shared");
+                .containsExactly("attune rollback prod/orders --to 2030-01-01T00:00:10Z --shared --secrets");
         files.rollback(ADMIN, SHARED, 1, WHY);
         assertThat(pass(5)).isEmpty();
     }
@@ -193,11 +203,44 @@ final class CrashDetectorTest {
     }
 
     @Test
+    void releaseOfAnOldCanaryRule_isReported() {
+        GrayDraft rule = new GrayDraft("few", new Audience(Set.of(), List.of(), Map.of(), 1_000), -1, "salt");
+        services.canaries().put(ADMIN, SHARED, rule, Bytes.utf8("mb=9"), WHY);
+        pass(900);
+        long released =
+                services.canaries().release(ADMIN, SHARED, "few", false, WHY).revision();
+        fleet.forEach(Connection::lose);
+
+        assertThat(pass(60)).extracting(CrashInfo::undo).containsExactly("attune rollback prod --write " + released);
+    }
+
+    @Test
+    void deletion_isReported_untilTheFileIsBack() {
+        pass(900);
+        Coordinate own = new Coordinate("prod", "orders", "default", "a.properties");
+        files.delete(ADMIN, own, false, WHY);
+        fleet.forEach(Connection::lose);
+        assertThat(pass(60)).extracting(CrashInfo::release).containsExactly(0L);
+
+        files.rollback(ADMIN, own, 1, WHY);
+        assertThat(pass(5)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deathsOrFailedStartsAfterADeployment_areReported(boolean failStarts) {
+        fleet.forEach(Connection::depart);
+        fleet = connect("b", 5, true);
+        pass(5);
+        if (failStarts) fleet.forEach(each -> each.seat.startFailed("no memory"));
+        fleet.forEach(failStarts ? Connection::depart : Connection::lose);
+
+        assertThat(pass(60)).extracting(CrashInfo::undo).containsExactly("attune rollback prod --write " + write);
+    }
+
+    @Test
     void orderlyStop_isNoCrash() {
-        for (Connection each : fleet) {
-            each.seat.departed();
-            each.lose();
-        }
+        fleet.forEach(Connection::depart);
         assertThat(pass(120)).isEmpty();
     }
 

@@ -68,7 +68,7 @@ final class InstancePager {
         FileLocation file = crash.location();
         String first = file == null
                 ? "a release of a file that you may not read"
-                : "release " + crash.release() + " of "
+                : (Long.valueOf(0).equals(crash.release()) ? "the deletion" : "release " + crash.release()) + " of "
                         + FileAddress.show(
                                 new Coordinate(file.environment(), file.application(), file.cluster(), file.file()));
         boolean several = crash.releases() > 1;

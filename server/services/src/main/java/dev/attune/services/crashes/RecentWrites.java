@@ -1,0 +1,104 @@
+package dev.attune.services.crashes;
+
+import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.WriteRecord;
+import dev.attune.config.audit.WriteRecord.Action;
+import dev.attune.config.audit.WriteRecord.Edit;
+import dev.attune.config.audit.WriteResult;
+import dev.attune.config.instance.CrashReport;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.audit.AuditScanner;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.WriteResults;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The writes of an environment that have reached their instances since a time, by any path. Not thread-safe; blocks. */
+final class RecentWrites {
+    private static final int SCANNED_MAX = 10_000;
+    // A rollout's write is in the audit log at the time of its start.
+    private static final long ROLLOUT_MILLIS_MAX = Duration.ofDays(7).toMillis();
+    // Instances have a release shortly before its rollout ends.
+    private static final long LAST_PHASE_MILLIS = 60_000;
+
+    // The newest first.
+    private final List<Write> writes = new ArrayList<>();
+
+    private record Write(long revision, long reachedMillis, long decidedMillis, WriteRecord record) {}
+
+    RecentWrites(StoreView view, String environment, long sinceMillis) {
+        AuditScanner log = new AuditScanner(view, Long.MAX_VALUE, sinceMillis - ROLLOUT_MILLIS_MAX, '"' + environment);
+        for (var commit = log.next(SCANNED_MAX); commit.isPresent(); commit = log.next(SCANNED_MAX)) {
+            List<AuditRecord> records = commit.get().records();
+            if (records.stream().anyMatch(each -> each.action().equals("file.refused"))) continue;
+            for (AuditRecord each : records) {
+                WriteRecord write = each.write();
+                if (write != null && write.environment().equals(environment))
+                    add(view, commit.get().revision(), write, sinceMillis);
+            }
+        }
+        writes.sort(Comparator.comparingLong(Write::decidedMillis).reversed());
+    }
+
+    private void add(StoreView view, long revision, WriteRecord write, long sinceMillis) {
+        Optional<WriteResult> result = write.awaited()
+                ? WriteResults.read(view, write.environment(), revision, write.rollout())
+                : Optional.empty();
+        // A rollout in progress judges its instances itself.
+        if (result.filter(each -> each.outcome() != WriteResult.Outcome.RELEASED)
+                .isPresent()) return;
+        long decided =
+                Math.max(write.timeMillis(), result.map(WriteResult::timeMillis).orElse(0L));
+        if (decided >= sinceMillis)
+            writes.add(new Write(revision, Math.max(write.timeMillis(), decided - LAST_PHASE_MILLIS), decided, write));
+    }
+
+    /** Returns the writes of a file that no rollback has undone. */
+    List<CrashReport.Suspect> listSuspects(StoreView view, Coordinate file, long current) {
+        List<CrashReport.Suspect> suspects = new ArrayList<>();
+        // After a rollback, the digest of the content that it has restored.
+        String restored = null;
+        for (Write write : writes) {
+            Edit edit = findEdit(view, write, file, current).orElse(null);
+            if (edit == null) continue;
+            String digest = view.get(FileKeys.release(file, edit.after()))
+                    .map(each -> StoredRelease.decode(each).release().sha256())
+                    .orElse("");
+            if (restored == null || restored.equals(digest))
+                restored = edit.action() == Action.ROLLBACK ? digest : null;
+            if (restored == null && edit.action() != Action.TUNING)
+                suspects.add(new CrashReport.Suspect(
+                        file,
+                        edit.after(),
+                        write.record.timeMillis(),
+                        edit.before() == 0,
+                        write.revision,
+                        write.reachedMillis));
+        }
+        return suspects;
+    }
+
+    private static Optional<Edit> findEdit(StoreView view, Write write, Coordinate file, long current) {
+        List<Edit> edits = write.record.files();
+        if (edits != null)
+            return edits.stream()
+                    .filter(each -> each.file().equals(file) && changesFile(each.action()))
+                    .findFirst();
+        return view.get(FileKeys.release(file, current))
+                .filter(each -> each.createRevision() == write.revision)
+                .map(each -> StoredRelease.decode(each).release())
+                .map(each -> new Edit(file, Action.of(each.kind()), each.parent(), current));
+    }
+
+    private static boolean changesFile(Action action) {
+        return switch (action) {
+            case RELEASE, ROLLBACK, TUNING, DELETE, CANARY_RELEASE -> true;
+            case CANARY_SET, CANARY_CHANGE, CANARY_DROP, RESTART -> false;
+        };
+    }
+}

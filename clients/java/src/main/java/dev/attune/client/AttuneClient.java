@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -48,6 +49,9 @@ import org.jspecify.annotations.Nullable;
 public final class AttuneClient implements AutoCloseable {
     /** A start with an offline cache waits this long at most for attempts that neither succeed nor fail, such as a DNS lookup that hangs. */
     private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration LONGER_START_TIMEOUT = Duration.ofSeconds(30);
 
     private final Session session;
     private final Ticker ticker;
@@ -85,7 +89,10 @@ public final class AttuneClient implements AutoCloseable {
                         builder.signalInterval,
                         builder.token),
                 FIRST_CONNECTION_TIMEOUT,
-                builder.startTimeout);
+                Objects.requireNonNullElse(builder.startTimeout, START_TIMEOUT),
+                new ConfigClient.LongerWait(
+                        Objects.requireNonNullElse(builder.startTimeout, LONGER_START_TIMEOUT),
+                        builder.waitForSlowNodes));
         ticker = Ticker.start(session);
     }
 
@@ -200,7 +207,9 @@ public final class AttuneClient implements AutoCloseable {
         private @Nullable Path snapshotDirectory =
                 Path.of(System.getProperty("user.home", "."), ".attune", "snapshots");
         private Duration signalInterval = Duration.ofSeconds(10);
-        private Duration startTimeout = Duration.ofSeconds(5);
+        // Null for the defaults.
+        private @Nullable Duration startTimeout;
+        private boolean waitForSlowNodes;
         private Duration callTimeout = Duration.ofSeconds(10);
         private Duration connectTimeout = Duration.ofSeconds(2);
 
@@ -268,9 +277,15 @@ public final class AttuneClient implements AutoCloseable {
             return this;
         }
 
-        /** Sets how long {@code config} waits for a node that is connected, or when there is no offline cache. The default is 5 seconds. */
+        /** Sets how long {@code config} waits for a node that is connected, or when there is no offline cache. The default is 5 seconds, or 30 without a cache if a node is catching up. */
         public Builder startTimeout(Duration timeout) {
             startTimeout = timeout;
+            return this;
+        }
+
+        /** Sets whether a start without an offline cache waits up to 30 seconds for a slow node, unless {@link #startTimeout} is set. Use it if the application cannot run without its configuration. */
+        public Builder waitForSlowNodes(boolean waits) {
+            waitForSlowNodes = waits;
             return this;
         }
 

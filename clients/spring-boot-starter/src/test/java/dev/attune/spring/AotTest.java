@@ -39,8 +39,7 @@ class AotTest {
             "--spring.main.web-application-type=none",
             "--spring.main.keep-alive=true",
             "--attune.environment=test",
-            "--attune.start.local-copies=false",
-            "--attune.start.timeout=60s");
+            "--attune.start.local-copies=false");
 
     @Test
     void applicationWithPropertiesBeans_isProcessed_startsAndFollows(TestServer server, @TempDir Path directory)

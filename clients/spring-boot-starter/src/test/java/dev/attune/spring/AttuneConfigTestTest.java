@@ -23,7 +23,7 @@ import org.springframework.context.ApplicationContext;
 @AttuneConfigTest(
         classes = SlicedApplication.class,
         environment = "qa",
-        properties = {"spring.config.import=attune:", "spring.application.name=sliced", "attune.start.timeout=60s"},
+        properties = {"spring.config.import=attune:", "spring.application.name=sliced"},
         files = @AttuneFile(application = "sliced", name = "application.yaml", text = "pool:\n  size: 5\n"))
 @Tag("full")
 class AttuneConfigTestTest {

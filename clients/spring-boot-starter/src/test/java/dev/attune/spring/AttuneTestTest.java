@@ -19,7 +19,7 @@ import org.springframework.core.env.Environment;
 @Timeout(120)
 @SpringBootTest(
         classes = AttuneTestTest.Application.class,
-        properties = {"spring.config.import=attune:", "spring.application.name=slice", "attune.start.timeout=60s"})
+        properties = {"spring.config.import=attune:", "spring.application.name=slice"})
 @AttuneTest(files = @AttuneFile(application = "slice", name = "application.yaml", text = "greeting: hello\n"))
 @Tag("full")
 class AttuneTestTest {

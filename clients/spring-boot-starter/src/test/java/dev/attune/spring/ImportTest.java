@@ -148,7 +148,6 @@ class ImportTest {
                         "--spring.config.location=file:" + jar + "/",
                         "--spring.config.import=attune:",
                         "--attune.start.local-copies=false",
-                        "--attune.start.timeout=60s",
                         "--attune.endpoints=" + server.endpoint(),
                         "--attune.token=" + server.token())) {
             assertThat(context.getEnvironment().getProperty("a")).isEqualTo("1");

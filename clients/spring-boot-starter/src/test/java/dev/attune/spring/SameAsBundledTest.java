@@ -116,8 +116,6 @@ class SameAsBundledTest {
                         server.endpoint(),
                         "attune.token",
                         server.token(),
-                        "attune.start.timeout",
-                        "60s",
                         "attune.start.local-copies",
                         "false");
                 all.assertThat(imported)

@@ -272,7 +272,7 @@ class SpringCloudTest {
                 """
                 spring.application.name: bootstrapped
                 spring.config.import: "attune:"
-                attune: {environment: test, endpoints: "%s", token: "%s", start.local-copies: false, start.timeout: 60s}
+                attune: {environment: test, endpoints: "%s", token: "%s", start.local-copies: false}
                 """
                         .formatted(server.endpoint(), server.token()));
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)

@@ -51,9 +51,7 @@ final class Started {
                 "attune.environment",
                 ENVIRONMENT,
                 "attune.start.local-copies",
-                "false",
-                "attune.start.timeout",
-                "10s"));
+                "false"));
         for (String each : properties) {
             int equals = each.indexOf('=');
             all.put(each.substring(0, equals), each.substring(equals + 1));

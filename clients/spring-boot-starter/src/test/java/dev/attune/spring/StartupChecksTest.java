@@ -46,7 +46,6 @@ class StartupChecksTest {
                                 "--spring.profiles.active=prod",
                                 "--spring.application.name=profiled",
                                 "--attune.start.local-copies=false",
-                                "--attune.start.timeout=60s",
                                 "--attune.endpoints=" + server.endpoint(),
                                 "--attune.token=" + server.token()))
                 .hasMessageContaining("attune.environment is prod")

@@ -104,6 +104,9 @@ public final class SessionProtocol {
      */
     public static final long DATA_AGE_ID = Long.MAX_VALUE - 3;
 
+    /** The reason with which a node closes a new connection until it has caught up. Clients compare it, so it must not change. */
+    public static final String CATCHING_UP = "it is catching up with the leader";
+
     private SessionProtocol() {}
 
     /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_KEY_STATUS}. */

@@ -29,6 +29,14 @@ public final class ConfigClient {
     private final Host host;
     private final Duration patience;
     private final Duration startTimeout;
+    private final LongerWait longer;
+
+    /**
+     * The wait of a start without an offline cache, if a node is catching up.
+     *
+     * @param forSlowNodes whether it also applies while a node is slow
+     */
+    public record LongerWait(Duration timeout, boolean forSlowNodes) {}
 
     /**
      * The resources that a client shares with its subscriptions.
@@ -72,6 +80,13 @@ public final class ConfigClient {
      */
     @SuppressWarnings("exports")
     public ConfigClient(Session session, Host host, Duration patience, Duration startTimeout) {
+        this(session, host, patience, startTimeout, new LongerWait(startTimeout, false));
+    }
+
+    /** Creates a client whose starts can outlast {@code startTimeout}. */
+    @SuppressWarnings("exports")
+    public ConfigClient(Session session, Host host, Duration patience, Duration startTimeout, LongerWait longer) {
+        this.longer = longer;
         this.session = session;
         this.host = host;
         this.patience = patience;
@@ -122,13 +137,32 @@ public final class ConfigClient {
         try {
             boolean answered = await(feed, begun, HURRY);
             if (!answered) session.hurry();
-            answered = answered || (copy.isPresent() ? awaitWhileReachable(feed) : await(feed, begun, startTimeout));
+            answered = answered || (copy.isPresent() ? awaitWhileReachable(feed) : awaitWithoutCache(feed, begun));
             if (!answered) feed.useLocalCopy();
+            if (!answered && copy.isEmpty() && role == SubscriptionRole.INSTANCE) warnOfEmpty(instance);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             feed.useLocalCopy();
         }
         return new Config(feed, clock, starts);
+    }
+
+    private boolean awaitWithoutCache(ConfigFeed feed, long begun) throws InterruptedException {
+        boolean catchingUp = false;
+        while (!feed.answered().await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+            catchingUp |= session.isNodeCatchingUp();
+            boolean promising = catchingUp || (longer.forSlowNodes() && session.mayBeSlow());
+            if (System.nanoTime() - begun >= (promising ? longer.timeout() : startTimeout).toNanos()) return false;
+        }
+        return true;
+    }
+
+    private void warnOfEmpty(InstanceSpec instance) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "the configuration of " + instance.environment() + "/" + instance.application()
+                        + " is empty until a node responds, because there is no offline cache (" + session.trouble()
+                        + ")");
     }
 
     /** Returns whether the server has responded. Failed attempts end the wait; the time that a slow JVM needs to connect does not. */

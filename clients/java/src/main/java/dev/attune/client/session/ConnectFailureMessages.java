@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes why a connection to a node failed. The messages never contain a credential. */
 final class ConnectFailureMessages {
+    static final String TIMED_OUT = "no answer in time";
+
     private ConnectFailureMessages() {}
 
     /** Returns the authentication or permission error from the node, or null for any other failure. */
@@ -36,7 +38,7 @@ final class ConnectFailureMessages {
         while (root.getCause() != null && root.getCause() != root) root = root.getCause();
         if (root instanceof AttuneException known) return String.valueOf(known.getMessage());
         if (root instanceof NotUpgradedException) return root.getMessage() + " (expected: an Attune server)";
-        if (root instanceof SocketTimeoutException) return "no answer in time";
+        if (root instanceof SocketTimeoutException) return TIMED_OUT;
         if (root instanceof UnknownHostException) return "unknown host";
         if (root instanceof ConnectException) return "not reachable";
         return root.getMessage() == null ? root.toString() : root.getMessage();

@@ -58,6 +58,9 @@ public final class Session implements AutoCloseable {
     private volatile long lastHeardNanos;
     private volatile @Nullable AttuneException refusal;
     private volatile boolean closed;
+    // What the attempts since the last connection have shown.
+    private volatile boolean catchingUp;
+    private volatile boolean timedOut;
     private volatile Runnable wake = () -> {};
 
     public Session(SessionOptions options, Connector connector, LongSupplier nanoClock, RandomGenerator random) {
@@ -196,6 +199,16 @@ public final class Session implements AutoCloseable {
     /** Returns whether the attempts to connect have failed at every node. A first attempt that is still in progress has not. */
     public boolean isUnreachable() {
         return !isConnected() && dialer.hasTriedAll();
+    }
+
+    /** Returns whether a node has said, since the last connection, that it will accept clients once it has caught up. */
+    public boolean isNodeCatchingUp() {
+        return catchingUp;
+    }
+
+    /** Returns whether a node may only be slow, as opposed to all of them refusing the connection. */
+    public boolean mayBeSlow() {
+        return refusal == null && (timedOut || !isUnreachable());
     }
 
     /** Returns the time without contact with the cluster, or 0. Time on an isolated read replica is included. */
@@ -412,6 +425,8 @@ public final class Session implements AutoCloseable {
                 for (Stream each : streams)
                     if (!each.survivesRestore()) cancelled(each, ClusterBinding.cancellation(each));
             refusal = null;
+            catchingUp = false;
+            timedOut = false;
             trouble = "connected to " + hello.memberId();
             current.lastSuccessNanos = now;
             for (Call<?> call : calls.all()) repeatIfDue(current, call, now);
@@ -538,6 +553,9 @@ public final class Session implements AutoCloseable {
         public void lost(Link current, String reason) {
             Link used = link;
             if (used == null || used == current) trouble = reason;
+            if (!isConnected() && reason.endsWith(SessionProtocol.CATCHING_UP)) catchingUp = true;
+            if (!isConnected() && (current.wasReady() || reason.endsWith(ConnectFailureMessages.TIMED_OUT)))
+                timedOut = true;
             wake.run();
         }
 

@@ -66,6 +66,7 @@ public final class AttuneConnection implements AutoCloseable {
     private boolean closed;
     private boolean released;
     private volatile boolean starting;
+    private volatile boolean mandatory;
     private HostIdentity.@Nullable Reservation stableId;
 
     /** A subscription, and the handle that pauses its updates during startup. */
@@ -178,8 +179,10 @@ public final class AttuneConnection implements AutoCloseable {
         AttuneClient.Builder builder = AttuneClient.builder();
         try {
             builder.endpoints(properties.endpoints())
-                    .startTimeout(properties.start().timeout())
+                    .waitForSlowNodes(mandatory)
                     .signalInterval(signalProperties.interval());
+            if (properties.start().timeout() != null)
+                builder.startTimeout(properties.start().timeout());
             String token = properties.token();
             Path file = properties.tokenFile();
             // An empty token counts as unset if there is a token file, because an empty variable often means "none".
@@ -236,6 +239,11 @@ public final class AttuneConnection implements AutoCloseable {
 
     AttuneRestartProperties restartProperties() {
         return restartProperties;
+    }
+
+    /** Records that the start fails without a configuration. */
+    void markMandatory() {
+        mandatory = true;
     }
 
     void setStarting(boolean starting) {

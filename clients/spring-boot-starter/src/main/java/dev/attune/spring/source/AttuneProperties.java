@@ -78,14 +78,12 @@ public record AttuneProperties(
     /**
      * Startup settings for when no node responds.
      *
-     * @param timeout How long to wait for a node that is connected, or when there is no offline cache.
+     * @param timeout How long to wait for a node that is connected, or when there is no offline cache. Defaults to 5 seconds. Without a cache, it is 30 seconds if a node is catching up, or is slow and the import is not optional.
      * @param localCopies Whether to keep an offline cache, which is used when no node responds at startup.
      * @param directory Directory of the offline cache. Defaults to .attune/snapshots in the home directory.
      */
     public record Start(
-            @DefaultValue("5s") Duration timeout,
-            @DefaultValue("true") boolean localCopies,
-            @Nullable Path directory) {}
+            @Nullable Duration timeout, @DefaultValue("true") boolean localCopies, @Nullable Path directory) {}
 
     /**
      * Settings for live updates of the running application.

@@ -1,5 +1,6 @@
 package dev.attune.services.cluster;
 
+import dev.attune.model.session.SessionProtocol;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,7 +66,7 @@ public record MemberHealth(
         public static final String REPAIRING = "its log is damaged and is being fetched from the other members";
 
         /** The value of {@code notReady} until a member has the writes that it missed before its start. */
-        public static final String CATCHING_UP = "it is catching up with the leader";
+        public static final String CATCHING_UP = SessionProtocol.CATCHING_UP;
 
         /** The value for a node that is starting, or whose version does not report these fields. */
         public static final Upkeep UNKNOWN = new Upkeep(0, "", 0, Backups.NONE);

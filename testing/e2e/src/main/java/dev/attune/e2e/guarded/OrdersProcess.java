@@ -54,7 +54,6 @@ public final class OrdersProcess implements AutoCloseable {
                         "--attune.endpoints=" + place.endpoints(),
                         "--attune.instance.id=" + id,
                         "--attune.start.directory=" + place.directory().resolve("copies"),
-                        "--attune.start.timeout=30s",
                         "--orders.announce=true")
                 .arguments(further)
                 .environment("ATTUNE_TOKEN", place.token())

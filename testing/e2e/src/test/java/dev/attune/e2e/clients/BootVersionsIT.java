@@ -159,7 +159,6 @@ final class BootVersionsIT {
                         "--management.endpoints.web.exposure.include=attune",
                         "--attune.environment=test",
                         "--attune.start.local-copies=false",
-                        "--attune.start.timeout=60s",
                         "--attune.endpoints=" + server.endpoint(),
                         "--attune.token=" + server.token());
     }

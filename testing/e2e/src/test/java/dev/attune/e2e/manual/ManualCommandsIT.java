@@ -87,7 +87,7 @@ final class ManualCommandsIT {
             "mvn -f shop/pom.xml spring-boot:run",
             "java -cp shop/src/main/resources:"
                     + OrdersProcess.BUILT.toAbsolutePath().normalize() + "/* shop/src/main/java/shop/Shop.java"
-                    + " --logging.level.org.springframework.boot.availability=debug --attune.start.timeout=60s");
+                    + " --logging.level.org.springframework.boot.availability=debug");
 
     private static final String SHOP_PORT = "server.port=8080";
     private static final Pattern LOOPBACK = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");

@@ -48,7 +48,7 @@ final class PackagedTestkitIT {
         Path shop = createProject(boot, webStarter);
 
         MavenProjects.maven(shop, MavenProjects.createLocalRepository(directory))
-                .arguments("test", "-DargLine=-XX:TieredStopAtLevel=1 -Dattune.start.timeout=60s")
+                .arguments("test", "-DargLine=-XX:TieredStopAtLevel=1")
                 .runOrFail();
 
         for (String test : List.of("ShopTest", "SliceTest", "WithoutServerTest"))

@@ -114,7 +114,6 @@ final class ShopDeployment implements AutoCloseable {
                         "--attune.environment=prod",
                         "--attune.instance.id=shop-" + port,
                         "--attune.start.local-copies=false",
-                        "--attune.start.timeout=60s",
                         "--attune.signals.interval=" + stepMillis + "ms",
                         "--attune.endpoints=" + String.join(",", cluster.endpoints()))
                 .environment("ATTUNE_TOKEN", cluster.token())

@@ -115,7 +115,7 @@ final class RollingRestartIT {
                         "--server.address=127.0.0.1",
                         "--server.port=" + port,
                         "--attune.endpoints=" + cluster.endpoints().get(0))
-                .arguments("--attune.start.local-copies=false", "--attune.start.timeout=60s")
+                .arguments("--attune.start.local-copies=false")
                 .arguments(
                         "--attune.restart.enabled=true", "--attune.restart.drain=0s", "--attune.restart.min-uptime=2s")
                 .environment("ATTUNE_TOKEN", cluster.token())

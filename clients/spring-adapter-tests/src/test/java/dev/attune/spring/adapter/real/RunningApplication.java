@@ -70,7 +70,6 @@ final class RunningApplication implements AutoCloseable {
                         "--attune.endpoints=" + server.endpoint(),
                         "--attune.token=" + server.token(),
                         "--attune.start.local-copies=false",
-                        "--attune.start.timeout=60s",
                         "--attune.signals.interval=500ms",
                         "--server.address=127.0.0.1",
                         "--server.shutdown=immediate",

@@ -1,0 +1,76 @@
+package dev.attune.client.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.client.config.ConfigClient;
+import dev.attune.client.config.ConfigSource;
+import dev.attune.client.config.Layers;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.session.SessionProtocol;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A start without an offline cache, whose usual timeout has passed at once. */
+@Timeout(120)
+final class StartWaitTest {
+    private static final URI NODE = URI.create("ws://node");
+
+    private final Members members = new Members();
+    private final AtomicLong nanos = new AtomicLong();
+    private final Session session = new Session(SessionOptions.of(List.of(NODE)), members, nanos::get, new Random(0));
+
+    @Test
+    void nodeThatIsCatchingUp_isAwaited() throws Exception {
+        session.tick();
+        members.open.get(0).receiver().closed("closed with 1013: " + SessionProtocol.CATCHING_UP);
+
+        assertWaits(false);
+    }
+
+    @Test
+    void slowNode_isAwaitedOnlyOnRequest() throws Exception {
+        members.overloaded.add(NODE);
+        failRepeatedly();
+
+        assertThat(start(false)).isEqualTo(ConfigSource.NONE);
+        assertWaits(true);
+    }
+
+    @Test
+    void deadNode_isNotAwaited() {
+        members.dead.add(NODE);
+        failRepeatedly();
+
+        assertThat(start(true)).isEqualTo(ConfigSource.NONE);
+    }
+
+    private void failRepeatedly() {
+        while (!session.isUnreachable()) {
+            nanos.addAndGet(Duration.ofSeconds(10).toNanos());
+            session.tick();
+        }
+    }
+
+    private void assertWaits(boolean forSlowNodes) throws InterruptedException {
+        Thread starting = new Thread(() -> start(forSlowNodes));
+        starting.start();
+        starting.join(500);
+        assertThat(starting.isAlive()).isTrue();
+        starting.interrupt();
+        starting.join();
+    }
+
+    private ConfigSource start(boolean forSlowNodes) {
+        var host = new ConfigClient.Host(
+                Runnable::run, Runnable::run, null, Layers.NONE, Duration.ofSeconds(10), () -> null);
+        var longer = new ConfigClient.LongerWait(Duration.ofHours(1), forSlowNodes);
+        return new ConfigClient(session, host, Duration.ZERO, Duration.ZERO, longer)
+                .open(InstanceSpec.of("a", "prod", "orders"), List.of())
+                .source();
+    }
+}

@@ -16,6 +16,7 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class Agent {
     private static final int SHORT_REASON = 100;
     // The leader may make an instance a target because of a poll from just before its stop.
     private static final long ENROLMENT_MILLIS = 10_000;
+    private static final long HANDOVER_MILLIS = 2_000;
 
     private final ActiveRollouts rollouts;
     private final Map<Long, Subscription> subscriptions = new LinkedHashMap<>();
@@ -49,6 +51,8 @@ public final class Agent {
     private final Map<RolloutId, Map<InstanceRef, Stop>> stops = new TreeMap<>();
     // The numbers of starts that are not stored yet.
     private final Map<RolloutId, Map<InstanceRef, Integer>> starts = new TreeMap<>();
+    // The times of the latest orderly stops, the oldest first.
+    private final Map<Name, Long> recentStops = new LinkedHashMap<>();
     private boolean upgraded;
     private boolean countsStarts;
 
@@ -81,10 +85,21 @@ public final class Agent {
         returned.remove(id);
         failedStarts.remove(id);
         Rollout rollout = rollouts.find(id);
+        if (rollout != null
+                && rollout.record().phase() == Phase.PENDING
+                && rollout.record().plan().isPublished()) adoptRecentStops(id, rollout.record());
         if (rollout == null) stops.remove(id);
         if (rollout == null) starts.remove(id);
         if (rollout == null) for (Subscription each : subscriptions.values()) each.conversations.remove(id);
         else for (InstanceRef each : rollout.targets().keySet()) touch(id.environment(), each);
+    }
+
+    /** A voter may have stopped after the last tally of a write, but before this node has seen its rollout. */
+    private void adoptRecentStops(RolloutId id, RolloutRecord record) {
+        recentStops.forEach((name, millis) -> {
+            if (name.environment.equals(id.environment()) && record.times().createdMillis() - millis < HANDOVER_MILLIS)
+                stops.computeIfAbsent(id, none -> new TreeMap<>()).putIfAbsent(name.instance, new Stop(millis, true));
+        });
     }
 
     /**
@@ -103,6 +118,7 @@ public final class Agent {
         if (subscriptions.put(subscription, added) != null)
             throw new IllegalStateException("subscription: " + subscription + " twice");
         local.subscriptions.add(added);
+        recentStops.remove(new Name(environment, instance));
         stops.forEach((id, unstored) -> {
             // The stop of a target is still stored, so that the new process is not taken for a crash of the old one.
             if (id.environment().equals(environment) && !isTarget(id, instance)) unstored.remove(instance);
@@ -146,6 +162,9 @@ public final class Agent {
 
     private void recordStop(String environment, InstanceRef instance, long nowMillis, boolean failed) {
         if (byInstance.containsKey(new Name(environment, instance))) return;
+        Iterator<Long> oldest = recentStops.values().iterator();
+        while (oldest.hasNext() && nowMillis - oldest.next() > ENROLMENT_MILLIS) oldest.remove();
+        if (!failed) recentStops.put(new Name(environment, instance), nowMillis);
         rollouts.all().forEach((id, rollout) -> {
             if (failed && rollout.record().plan().restarts().isRequested()) return;
             if (id.environment().equals(environment) && rollout.record().phase() != Phase.QUEUED)

@@ -2,6 +2,7 @@ package dev.attune.rollout.plan;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** How a release reaches the instances. */
 public sealed interface Strategy {
@@ -134,7 +135,8 @@ public sealed interface Strategy {
      * @param direct whether an ordinary write started the rollout. Other writes then wait for it, and it is not retained if it succeeds
      * @param published whether the instances have voted and the files were switched before the rollout was stored. It then only
      *     collects the reports, restarts instances, and rolls back if one of them fails
-     * @param voted the applications that accepted a published write, each of which must confirm it
+     * @param voted the applications that accepted a published write, each of which must confirm it. One that {@link #hasVanished} is
+     *     listed twice, which earlier versions can read
      */
     record Checked(
             long voteMillis, long applyMillis, long undoMillis, boolean direct, boolean published, List<String> voted)
@@ -147,6 +149,17 @@ public sealed interface Strategy {
         /** Returns this strategy for a write that was published after these applications accepted it. */
         public Checked afterVote(Collection<String> applications) {
             return new Checked(voteMillis, applyMillis, undoMillis, direct, true, List.copyOf(applications));
+        }
+
+        /** Returns this strategy with the applications of which a voter has lost its connection since. They must be among the voted ones. */
+        public Checked withVanished(Collection<String> applications) {
+            return afterVote(
+                    Stream.concat(voted.stream(), applications.stream()).toList());
+        }
+
+        /** Returns whether a voter of the application had lost its connection before the rollout took the write over. */
+        public boolean hasVanished(String application) {
+            return voted.indexOf(application) != voted.lastIndexOf(application);
         }
 
         public Checked {

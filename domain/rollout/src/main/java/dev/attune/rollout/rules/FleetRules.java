@@ -122,7 +122,7 @@ public final class FleetRules {
 
     /**
      * Returns the unconfirmed applications of a checked or restarting rollout from which no target's report is expected any more. One whose instance
-     * got the release and abstains is not among them, because the result names it. A process that started with the release proves nothing:
+     * got the release and abstains is not among them, because the result names it, unless a voter has vanished. A process that started with the release proves nothing:
      * it may be the successor of one that died of it, and be about to die too.
      */
     public static SortedSet<String> listLostApplications(Rollout rollout) {
@@ -147,7 +147,12 @@ public final class FleetRules {
                 .map(InstanceProgress::reason)
                 .distinct()
                 .toList();
-        return reasons.equals(List.of(STOPPED));
+        return reasons.equals(List.of(STOPPED)) && !hasVanished(rollout, application);
+    }
+
+    private static boolean hasVanished(Rollout rollout, String application) {
+        return rollout.record().plan().strategy() instanceof Strategy.Checked checked
+                && checked.hasVanished(application);
     }
 
     private static SortedSet<String> listMissingApplications(Rollout rollout) {
@@ -169,7 +174,9 @@ public final class FleetRules {
         for (Response each : reports.others())
             if (each.state() != Response.State.SILENT
                     && !each.state().objects()
-                    && !each.reason().equals(NOT_SWITCHED)) lost.remove(each.application());
+                    && !each.reason().equals(NOT_SWITCHED)
+                    && !(each.state() == Response.State.ABSTAINED && hasVanished(rollout, each.application())))
+                lost.remove(each.application());
         return lost;
     }
 

@@ -3,6 +3,7 @@ package dev.attune.rollout.write;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.Response;
 import java.util.Set;
 
 /**
@@ -20,7 +21,11 @@ public record WriteVerdict(Kind kind, String reason, FleetTally tally, Set<Strin
 
     /** Returns the record of an open write with what this verdict has left for its rollout. */
     public RolloutRecord narrow(RolloutRecord write) {
-        Strategy rest = ((Strategy.Checked) write.plan().strategy()).afterVote(unconfirmed);
+        Set<String> vanished = tally.listApplications(Response.State.SILENT::equals);
+        vanished.retainAll(unconfirmed);
+        Strategy rest = ((Strategy.Checked) write.plan().strategy())
+                .afterVote(unconfirmed)
+                .withVanished(vanished);
         return write.withPlan(write.plan().withStrategy(rest)).withReason(reason);
     }
 

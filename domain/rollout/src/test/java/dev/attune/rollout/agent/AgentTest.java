@@ -360,6 +360,17 @@ final class AgentTest {
         assertThat(agent.writes(5)).isEmpty();
     }
 
+    @Test
+    void stopJustBeforeTheRolloutOfAWrite_isStored() {
+        agent.departed("prod", ONE, 5);
+        Strategy published = new Strategy.Checked(1, 1, 1, true).afterVote(List.of("orders"));
+        record(RolloutRecord.created(7, Samples.plan(published), Phase.PENDING, 6));
+        phase(Phase.DO_COMMIT);
+
+        assertThat(agent.writes(7)).singleElement().matches(write -> write.next()
+                .dropped());
+    }
+
     private void requestRestarts() {
         record = record.withPlan(record.plan().withRestarts(RestartPlan.DEFAULT.withScope(RestartScope.CHANGED)));
     }

@@ -90,6 +90,21 @@ final class CheckedTest {
         assertThat(successor.elapsed(8_000).record().phase()).isEqualTo(Phase.ROLLED_BACK);
     }
 
+    @Test
+    void voterThatVanishedBeforeTheRollout_isNotReplacedByAStopOrAnAbstention() {
+        Strategy strategy = new Strategy.Checked(VOTE_MILLIS, 30_000, 30_000, true)
+                .afterVote(List.of("orders"))
+                .withVanished(List.of("orders"));
+        Scene rest = new Scene(Samples.plan(strategy), 2)
+                .run()
+                .depart(Samples.instance(0))
+                .abstain(1, InstanceState.APPLIED);
+
+        assertThat(rest.elapsed(8_000).record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(RolloutRecordCodec.decodeRecord(RolloutRecordCodec.encode(rest.record())))
+                .isEqualTo(rest.record());
+    }
+
     private static Scene awaitConfirmation(int fleet) {
         return new Scene(
                         Samples.plan(

@@ -142,7 +142,11 @@ public final class RolloutNode implements Voters {
 
     /** Until all nodes are upgraded, the instance counts as lost like any other that disconnects. */
     private void noteDeparture(RolloutAgent.LocalSubscription local, boolean failedToStart) {
-        if (rollouts.isEmpty()) return;
+        if (rollouts.isEmpty()) {
+            // Only the rollout of a published write uses this stop, and nodes that run those can read dropped targets.
+            agent.departed(local, failedToStart);
+            return;
+        }
         var unused = keyspace.requireFeature(ClusterFeature.DEPARTURES)
                 .thenRunAsync(
                         () -> {

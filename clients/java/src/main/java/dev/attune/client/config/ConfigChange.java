@@ -59,6 +59,15 @@ public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
         return different(old == null ? Map.of() : old, now == null ? Map.of() : now);
     }
 
+    /**
+     * Returns this change, except that some keys {@linkplain ConfigSnapshot#keptKeys keep their earlier values}.
+     *
+     * @param names keys, and the names of files that are deleted or have no keys. A list is kept as a whole
+     */
+    public ConfigChange without(Set<String> names) {
+        return names.isEmpty() ? this : HeldBack.exclude(this, names);
+    }
+
     private static @Nullable Map<String, String> keysOf(ConfigSnapshot snapshot, String name) {
         FileContent file = snapshot.files().get(name);
         return file == null ? null : file.keys();

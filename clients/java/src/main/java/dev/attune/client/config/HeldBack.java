@@ -61,19 +61,21 @@ record HeldBack(String reason, Map<String, HeldFile> files) {
     static ConfigChange exclude(ConfigChange change, Set<String> keys) {
         HeldBack earlier = change.after().heldBack();
         Map<String, HeldFile> files = new TreeMap<>(earlier.files);
-        for (String name : change.after().files().keySet()) {
+        Set<String> names = new TreeSet<>(change.before().files().keySet());
+        names.addAll(change.after().files().keySet());
+        for (String name : names) {
             FileContent good = change.before().findUnresolved(name);
             FileContent later = change.after().findUnresolved(name);
-            if (later == null || later.keys() == null || isSame(good, later)) continue;
+            List<KeptKeys> keptBefore = change.before().keptKeys(name);
+            if (later == null || later.keys() == null) {
+                if (keys.contains(name)) files.put(name, new HeldFile(good, keptBefore, Set.of()));
+                continue;
+            }
+            if (isSame(good, later) && keptBefore.isEmpty()) continue;
             Set<String> held = new TreeSet<>();
             keys.forEach(key -> held.add(KeptKeys.nameOf(key)));
             change.after().keptKeys(name).forEach(kept -> held.addAll(kept.names()));
-            files.put(
-                    name,
-                    new HeldFile(
-                            merge(later, good, held),
-                            findSources(change.before().keptKeys(name), good, held),
-                            held));
+            files.put(name, new HeldFile(merge(later, good, held), findSources(keptBefore, good, held), held));
         }
         return new ConfigChange(change.before(), change.after().holdBack(new HeldBack(earlier.reason, files)));
     }

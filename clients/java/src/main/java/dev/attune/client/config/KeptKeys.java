@@ -26,7 +26,7 @@ public record KeptKeys(Set<String> names, @Nullable FileContent source) {
     }
 
     /** Returns the name of the list that a key belongs to, or else the key. */
-    static String nameOf(String key) {
+    public static String nameOf(String key) {
         Matcher index = INDEX.matcher(key);
         return index.find() ? key.substring(0, index.start()) : key;
     }

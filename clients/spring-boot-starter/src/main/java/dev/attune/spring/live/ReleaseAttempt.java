@@ -102,7 +102,7 @@ public final class ReleaseAttempt implements UndoLog {
         found.values()
                 .removeIf(all -> all.stream().noneMatch(each -> each.bean().equals(bean)));
         return diff.changedNames().stream()
-                .filter(key -> found.keySet().stream().anyMatch(parent -> parent.isAncestorOf(key)))
+                .filter(key -> PropertyDiff.listPath(key.getParent()).anyMatch(found::containsKey))
                 .collect(Collectors.toSet());
     }
 

@@ -135,8 +135,10 @@ public final class ReleaseSwitch
         private final ConditionStep conditions;
         private final List<ReleaseStep> bindingSteps;
         private final ConfigSnapshot atStartup;
-        // After a failed release this is older than the SDK's snapshot.
+        // The SDK's snapshot without the failed writes.
         private ConfigSnapshot applied;
+        private FailedWrites failed = FailedWrites.NONE;
+        private final Set<String> failedKeys = new HashSet<>();
         private List<KeyStatus> statuses = List.of();
         private Set<String> forecastKeys = Set.of();
 
@@ -197,15 +199,30 @@ public final class ReleaseSwitch
         @Override
         public Optional<String> prepare(ConfigChange change) {
             synchronized (lock) {
-                return validate(change, false);
+                Optional<String> reason = validate(findTarget(change), false);
+                FailedWrites rest = findFailedAfter(change);
+                return reason.isEmpty() || rest.amended().isEmpty()
+                        ? reason
+                        : validate(rest.removeFrom(change.after(), applied), false);
             }
+        }
+
+        private FailedWrites findFailedAfter(ConfigChange change) {
+            return failed.equals(FailedWrites.NONE)
+                    ? failed
+                    : failed.afterUpdateOf(connection.listWrittenKeys(application, change));
+        }
+
+        /** Returns the snapshot that an update is meant to bring, including the rest of the failed writes that it repairs. */
+        private ConfigSnapshot findTarget(ConfigChange change) {
+            return findFailedAfter(change).withoutAmended().removeFrom(change.after(), applied);
         }
 
         /** Returns the keys that could read a secret of this process through a placeholder, or run code as an expression. */
         @Override
         public Map<String, String> findUncheckableKeys(ConfigChange change) {
             synchronized (lock) {
-                ConfigChange effective = new ConfigChange(applied, change.after());
+                ConfigChange effective = new ConfigChange(applied, findTarget(change));
                 Map<String, String> found = new HashMap<>();
                 KeyHints hints = statusResolver.createHints();
                 for (String key : connection.listNewPlaceholders(application, effective)) {
@@ -215,7 +232,7 @@ public final class ReleaseSwitch
                 if (!found.isEmpty()) return found;
                 PropertyDiff diff = new PropertyDiff(connection, environment, application, effective);
                 Set<ConfigurationPropertyName> inputs =
-                        connection.inspect(application, change.after(), () -> steps.stream()
+                        connection.inspect(application, effective.after(), () -> steps.stream()
                                 .flatMap(step -> step.findExpressionInputs(diff).stream())
                                 .collect(Collectors.toSet()));
                 List<String> keys = diff.releasedKeys().stream()
@@ -231,9 +248,10 @@ public final class ReleaseSwitch
         @Override
         public List<ChangeForecast.Entry> forecast(ConfigChange change) {
             synchronized (lock) {
-                PropertyDiff diff = diff(applied, change.after());
+                ConfigSnapshot next = findTarget(change);
+                PropertyDiff diff = diff(applied, next);
                 return connection
-                        .inspect(application, change.after(), () -> statusResolver.forecastChange(forecastSteps(diff)))
+                        .inspect(application, next, () -> statusResolver.forecastChange(forecastSteps(diff)))
                         .stream()
                         .filter(each -> !isLeftToSdk(diff, each.status()))
                         .toList();
@@ -259,18 +277,17 @@ public final class ReleaseSwitch
             if (!findUncheckableKeys(change).isEmpty()) return Optional.empty();
             return Optional.of(proposed -> {
                 synchronized (lock) {
-                    return validate(proposed, true);
+                    return validate(findTarget(proposed), true);
                 }
             });
         }
 
-        private Optional<String> validate(ConfigChange change, boolean dryRun) {
+        private Optional<String> validate(ConfigSnapshot next, boolean dryRun) {
             try {
-                Optional<String> unreadable =
-                        connection.findUnreadable(application, new ConfigChange(applied, change.after()));
+                Optional<String> unreadable = connection.findUnreadable(application, new ConfigChange(applied, next));
                 if (unreadable.isPresent()) return unreadable;
-                PropertyDiff diff = diff(applied, change.after());
-                return connection.inspect(application, change.after(), () -> {
+                PropertyDiff diff = diff(applied, next);
+                return connection.inspect(application, next, () -> {
                     if (dryRun) {
                         steps.forEach(step -> InternalErrors.runCheck(() -> step.validateDryRun(diff)));
                         return Optional.empty();
@@ -279,7 +296,7 @@ public final class ReleaseSwitch
                     InternalErrors.runCheck(() -> {
                         if (!conditions.restoresBeans(diff)) return;
                         for (Participant each : participants)
-                            each.validateSinceStartup(each.equals(this) ? change.after() : each.applied);
+                            each.validateSinceStartup(each.equals(this) ? next : each.applied);
                     });
                     if (rejectsRestarts && !connection.config(application).isRestartPlanned())
                         InternalErrors.runCheck(() -> requireNoRestart(diff));
@@ -308,32 +325,59 @@ public final class ReleaseSwitch
         @Override
         public void apply(ConfigChange change) {
             synchronized (lock) {
-                switchTo(change);
+                failed = findFailedAfter(change);
+                try {
+                    if (failed.amended().isEmpty() || !repair(change))
+                        switchTo(failed.removeFrom(change.after(), applied), change);
+                } catch (RuntimeException e) {
+                    failed = failed.plus(connection.listWrittenKeys(application, change));
+                    throw e;
+                }
                 declareEffects();
             }
         }
 
-        private void switchTo(ConfigChange change) {
+        /** Applies an update with the rest of the failed writes that it changes. Returns false if it is to be applied alone instead. */
+        private boolean repair(ConfigChange change) {
+            ConfigSnapshot repaired = failed.withoutAmended().removeFrom(change.after(), applied);
+            boolean validAlone =
+                    validate(failed.removeFrom(change.after(), applied), false).isEmpty();
+            if (validAlone && validate(repaired, false).isPresent()) return false;
+            try {
+                switchTo(repaired, change);
+            } catch (IllegalStateException e) {
+                if (validAlone) return false;
+                throw e;
+            }
+            failed = failed.withoutAmended();
+            return true;
+        }
+
+        private void switchTo(ConfigSnapshot next, ConfigChange change) {
             statuses = List.of();
-            ConfigChange effective = new ConfigChange(applied, change.after());
-            ReleaseAttempt attempt = new ReleaseAttempt(diff(applied, change.after()), connection.reads());
+            ConfigChange effective = new ConfigChange(applied, next);
+            ReleaseAttempt attempt = new ReleaseAttempt(diff(applied, next), connection.reads());
             AttuneReleaseEvent event = new AttuneReleaseEvent(context, application, effective);
-            connection.activate(application, change.after());
+            connection.activate(application, next);
             try {
                 connection.reads().runAs(KeyReader.IGNORED, () -> steps.forEach(step -> step.apply(attempt)));
                 // The rollback of a release that was already undone here changes nothing.
                 if (!attempt.diff().releasedKeys().isEmpty()
-                        || !effective.changedFiles().isEmpty()) announce(attempt, event, change.after());
+                        || !effective.changedFiles().isEmpty()) announce(attempt, event, next);
             } catch (RuntimeException | Error e) {
                 throw undo(attempt, effective, event, e);
             }
-            applied = change.after();
+            applied = next;
             statuses = statusResolver.resolve(attempt, event::wasQueried);
             statuses.removeIf(each -> isLeftToSdk(attempt.diff(), each));
             log(event);
-            for (String key : change.changedKeys())
-                if (!attempt.diff().releasedKeys().contains(key))
-                    statuses.add(new KeyStatus(key, Effect.LIVE, "back at the value in use"));
+            Set<String> restored = new HashSet<>(change.changedKeys());
+            // The SDK does not know the keys of profile documents, so it would keep their failure.
+            failedKeys.stream().filter(key -> !failed.contains(key)).forEach(restored::add);
+            failedKeys.removeAll(restored);
+            failedKeys.removeAll(attempt.diff().releasedKeys());
+            restored.removeAll(attempt.diff().releasedKeys());
+            restored.forEach(key -> statuses.add(new KeyStatus(key, Effect.LIVE, "back at the value in use")));
         }
 
         private void announce(ReleaseAttempt attempt, AttuneReleaseEvent event, ConfigSnapshot next) {
@@ -357,6 +401,7 @@ public final class ReleaseSwitch
             StringBuilder reason = new StringBuilder();
             connection.reads().runAs(KeyReader.IGNORED, () -> reason.append(attempt.rollBack(failure)));
             statuses = statusResolver.resolveFailed(attempt, reason.toString());
+            failedKeys.addAll(attempt.diff().releasedKeys());
             // An exception's message can quote a secret, and log lines are sent to the server.
             LOG.error("Release " + application + " " + event.releases() + " failed and was undone: "
                     + change.maskValues(reason.toString()));

@@ -5,6 +5,7 @@ import dev.attune.client.HostIdentity;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.client.config.KeptKeys;
 import dev.attune.client.signal.Signals;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.aot.AbstractAotProcessor;
@@ -287,6 +289,10 @@ public final class AttuneConnection implements AutoCloseable {
         return view(name, config(name));
     }
 
+    boolean isActive(String name, ConfigSnapshot snapshot) {
+        return snapshot.equals(active.get(name));
+    }
+
     synchronized boolean isClosed() {
         return closed;
     }
@@ -341,6 +347,21 @@ public final class AttuneConnection implements AutoCloseable {
         return listImports(name)
                 .flatMap(each -> each.listNewPlaceholders(change).stream())
                 .toList();
+    }
+
+    /**
+     * Returns the keys that a change sets or removes, as the server or Spring reads the files. A list has one name, and so has a file
+     * without keys. A file that is added or deleted is named too.
+     */
+    public Set<String> listWrittenKeys(String name, ConfigChange change) {
+        Set<String> keys = new HashSet<>();
+        listImports(name).forEach(each -> keys.addAll(each.changed(change)));
+        for (String file : change.changedFiles()) {
+            keys.addAll(change.changedKeys(file));
+            if (!change.before().files().containsKey(file)
+                    || !change.after().files().containsKey(file)) keys.add(file);
+        }
+        return keys.stream().map(KeptKeys::nameOf).collect(Collectors.toSet());
     }
 
     private Stream<ImportedFiles> listImports(String name) {

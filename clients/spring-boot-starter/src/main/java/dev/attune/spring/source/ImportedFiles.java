@@ -38,7 +38,7 @@ final class ImportedFiles {
     private volatile Layout layout;
     // Cached, because the connection takes a lock to look it up.
     private volatile @Nullable Config config;
-    // The active snapshot and the one being validated are cached separately, so that neither evicts the other.
+    // A diff alternates between the active snapshot and another one for each key, so neither may evict the other.
     private volatile @Nullable View inForce;
     private volatile @Nullable View tried;
 
@@ -135,8 +135,8 @@ final class ImportedFiles {
 
     private View view() {
         Layout now = layout;
-        boolean trying = connection.trial() != null;
         ConfigSnapshot state = connection.view(selection.application(), config());
+        boolean trying = connection.trial() != null && !connection.isActive(selection.application(), state);
         View last = trying ? tried : inForce;
         if (last != null && last.state() == state && last.layout().equals(now)) return last;
         View next = new View(state, now, documents(state, now));

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -154,6 +155,11 @@ public final class PropertyDiff {
     /** Returns the name under which Spring Boot binds a key. */
     public static ConfigurationPropertyName nameOf(String key) {
         return ConfigurationPropertyName.adapt(key, '.');
+    }
+
+    /** Returns a name and then its ancestors. */
+    public static Stream<ConfigurationPropertyName> listPath(ConfigurationPropertyName name) {
+        return Stream.iterate(name, each -> !each.isEmpty(), ConfigurationPropertyName::getParent);
     }
 
     /** Returns whether this is the difference of {@link #ofKeys}. */

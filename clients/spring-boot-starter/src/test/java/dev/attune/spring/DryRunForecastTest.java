@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.client.config.Config;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.testkit.TestServer;
 import java.time.Duration;
@@ -15,6 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,6 +78,9 @@ final class DryRunForecastTest {
         @Value("#{${factor:1} * 2}")
         int factor;
 
+        @Value("${page.maxRows:50}")
+        int rows;
+
         final int workers;
 
         Checkout(@Value("${workers:1}") int workers) {
@@ -121,7 +128,7 @@ final class DryRunForecastTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableConfigurationProperties(Shop.class)
-    @Import({Checkout.class, StaticHolder.class, Worker.class})
+    @Import({Checkout.class, StaticHolder.class, Worker.class, VotingLimitsTest.Service.class})
     static class Application {
         @Bean
         @ConfigurationProperties("signing")
@@ -181,8 +188,8 @@ final class DryRunForecastTest {
                 run("equal", "{greeting: hi, discounts: 1, shop.hosts: [a, b]}")) {
             String text =
                     """
-                    {discount: 5, discounts: 2, workers: 2, held: 2, passed: 2, pinned: 2, signing.secret: s,
-                     shop: {pageSize: 5, page-sise: 5, hosts: [a], labels.any: x, regions.eu: {endpoint: e, zone: z}},
+                    {discount: 5, discounts: 2, workers: 2, held: 2, passed: 2, pinned: 2, signing.secret: s, page.max-rows: 5,
+                     shop: {pageSize: 5, page-sise: 5, hosts: [a], labels: {any: x, "[/**]": y}, regions.eu: {endpoint: e, zone: z}},
                      logging: {level.forecast: info, levle.other: info, file.nmae: a.log, path: logs}}
                     """;
             VoteResponse vote = vote("equal", text);
@@ -200,6 +207,8 @@ final class DryRunForecastTest {
                             "greeting live! removed, but the application reads it; @Value of "
                                     + Checkout.class.getName() + ".greeting",
                             "shop.pageSize live",
+                            "page.max-rows not_read! did you mean page.maxRows?",
+                            "shop.labels[/**] live",
                             "shop.page-sise not_read! did you mean shop.page-size?",
                             "shop.hosts[1] live",
                             "shop.labels.any live",
@@ -208,18 +217,19 @@ final class DryRunForecastTest {
                             "logging.level.forecast live",
                             "logging.levle.other not_read! did you mean logging.level.other?",
                             "logging.file.nmae not_read! did you mean logging.file.name?",
-                            "logging.path not_read! the key was replaced by logging.file.path");
+                            "logging.path not_read! deprecated, and replaced by logging.file.path");
             assertThat(context.getBean(Checkout.class).discount).isZero();
 
             Started.release(server, context, text);
             for (VoteResponse.Key each : Objects.requireNonNull(vote.forecast()))
                 assertThat(each.detail())
-                        .endsWith(Started.awaitStatus(
+                        .isEqualTo(Started.awaitStatus(
                                 context,
                                 each.key(),
                                 KeyStatus.Effect.valueOf(each.effect().toUpperCase(Locale.ROOT))));
             assertThat(Started.awaitStatus(context, "shop.page-sise", KeyStatus.Effect.NOT_READ))
                     .contains("shop.page-size");
+            assertThat(context.getBean(Config.class).keyStatuses()).hasSameSizeAs(describe(vote));
         }
     }
 
@@ -227,7 +237,7 @@ final class DryRunForecastTest {
     void unsafeKeys_areLeftOut_andTheOthersAreChecked() throws Exception {
         try (ConfigurableApplicationContext context = run("unsafe", "{old: hi, greeting: '${old}'}")) {
             String unsafe =
-                    "old: hi\ngreeting: ${old}\nfactor: broken(\ngreting: ${A:b}\n---\nspring.config.activate.on-profile: blue\nworkers: ${java.vendor}\n";
+                    "old: hi\ngreeting: ${old}\nfactor: broken(\ngreting: ${java.home:b}\n---\nspring.config.activate.on-profile: blue\nworkers: ${java.vendor}\n";
 
             assertThat(vote("unsafe", "discount: lots\n" + unsafe).summary()).contains("rejected", "lots");
             assertThat(describe(vote("unsafe", "discount: 5\n" + unsafe)))
@@ -237,6 +247,20 @@ final class DryRunForecastTest {
                             "factor unchecked! a dry run evaluates no expression",
                             "workers unchecked! a dry run resolves no new placeholder",
                             "greting unchecked! a dry run resolves no new placeholder; did you mean greeting?");
+            assertThat(describe(vote(
+                            "unsafe",
+                            "{old: hi, greeting: '${old:other}', page.maxRows: '${UNSET_ROWS:5}', service.url: u}")))
+                    .containsExactlyInAnyOrder(
+                            "greeting live",
+                            "page.maxRows live",
+                            "service.url unchecked! adapter service does not validate dry runs");
+            String many = IntStream.rangeClosed(0, ChangeForecast.CHANGED_KEYS_MAX)
+                    .mapToObj(i -> "key" + i + ": 1\n")
+                    .collect(Collectors.joining());
+            assertThat(vote("unsafe", many).summary()).contains("not checked", "at most 2000 changed keys");
+            assertThat(vote("unsafe", "a: 1\n---\nspring.config.activate.on-profile: blue\n" + many)
+                            .outcome())
+                    .isEqualTo("unchecked");
             // The release is valid. Only the part without the new placeholder is not.
             assertThat(vote("unsafe", "{renamed: hi, greeting: '${renamed}'}").outcome())
                     .isEqualTo("unchecked");

@@ -121,7 +121,8 @@ final class SeparateWritesTest {
         release("{threads: 13, size: 2}");
         release("{threads: 2, size: 2}");
 
-        Started.awaitStatus(context, "size", LIVE);
+        Started.awaitStatus(context, "threads", LIVE);
+        assertThat(context.getBean(Config.class).keyStatuses()).noneMatch(each -> each.effect() == FAILED);
         assertThat(List.of(worker.threads, worker.size)).containsOnly(2);
     }
 

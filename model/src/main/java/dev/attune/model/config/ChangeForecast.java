@@ -14,6 +14,9 @@ public record ChangeForecast(List<Entry> entries, int omitted) {
     /** The maximum number of entries. */
     public static final int ENTRIES_MAX = 500;
 
+    /** The maximum number of changed keys that an instance checks in a dry run, because real updates wait for the check. */
+    public static final int CHANGED_KEYS_MAX = 2_000;
+
     /** Why a key deserves the writer's attention. The ordinal is the wire number. */
     public enum Warning {
         NONE,
@@ -38,6 +41,13 @@ public record ChangeForecast(List<Entry> entries, int omitted) {
                         case OVERRIDDEN -> Warning.NONE;
                         default -> removed ? Warning.REMOVED : Warning.NONE;
                     });
+        }
+
+        /** Returns the status with the warning in its detail. */
+        public KeyStatus toStatus() {
+            if (warning != Warning.REMOVED) return status;
+            String rest = status.detail().isEmpty() ? "" : "; " + status.detail();
+            return new KeyStatus(status.key(), status.effect(), "removed, but the application reads it" + rest);
         }
     }
 

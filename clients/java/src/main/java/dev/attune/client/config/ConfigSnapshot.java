@@ -3,9 +3,12 @@ package dev.attune.client.config;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
+import dev.attune.model.config.NewPlaceholders;
 import dev.attune.model.config.Placeholders;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -168,16 +171,22 @@ public final class ConfigSnapshot {
         return held == null ? List.of() : held.kept();
     }
 
-    /** Returns the keys that have a value with a placeholder which they do not have in {@code earlier}. */
+    /** See {@link NewPlaceholders#find}. */
     Set<String> listNewPlaceholders(ConfigSnapshot earlier) {
         Set<String> found = new TreeSet<>();
-        for (String name : files.keySet()) {
-            Map<String, String> known = HeldBack.keysOf(earlier.findUnresolved(name));
-            HeldBack.keysOf(findUnresolved(name)).forEach((key, value) -> {
-                if (value.contains("${") && !value.equals(known.get(key))) found.add(key);
-            });
-        }
+        for (String name : files.keySet())
+            found.addAll(NewPlaceholders.find(
+                    HeldBack.keysOf(earlier.findUnresolved(name)).entrySet(),
+                    HeldBack.keysOf(findUnresolved(name)).entrySet(),
+                    key -> isSet(key) || earlier.isSet(key)));
         return found;
+    }
+
+    private boolean isSet(String name) {
+        return keys.containsKey(name)
+                || maskedKeys.contains(name)
+                || layers.over().apply(name) != null
+                || Layers.outside(name) != null;
     }
 
     /** Returns whether both have the same published releases, contents and keys, regardless of revision and of what is held back. */
@@ -250,8 +259,27 @@ public final class ConfigSnapshot {
         for (String name : order.isEmpty() ? files.keySet() : order) {
             if (name.equals(file)) break;
             FileContent earlier = files.get(name);
-            if (earlier != null && earlier.keys() != null && earlier.keys().containsKey(key)) return Optional.of(name);
+            if (earlier != null && earlier.keys() != null && earlier.keys().containsKey(key))
+                return isShared(key, earlier, files.get(file)) ? Optional.empty() : Optional.of(name);
         }
         return Optional.empty();
+    }
+
+    /** Returns whether two files take a key from the same place, as when one imports the other. */
+    private static boolean isShared(String key, FileContent one, @Nullable FileContent other) {
+        Optional<Coordinate> origin = findOrigin(one, key);
+        return other != null
+                && origin.isPresent()
+                && origin.equals(findOrigin(other, key))
+                // A canary rule can give an instance another release of a file than the one that is imported.
+                && Objects.equals(
+                        HeldBack.keysOf(one).get(key), HeldBack.keysOf(other).get(key));
+    }
+
+    private static Optional<Coordinate> findOrigin(FileContent file, String key) {
+        return file.layers().stream()
+                .filter(layer -> layer.keys() != null && layer.keys().containsKey(key))
+                .map(FileLayer::file)
+                .findFirst();
     }
 }

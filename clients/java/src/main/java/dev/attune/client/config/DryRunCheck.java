@@ -3,6 +3,7 @@ package dev.attune.client.config;
 import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.ChangeForecast.Entry;
 import dev.attune.model.config.ChangeForecast.Warning;
+import dev.attune.model.config.KeyAliases;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.model.config.NearestKey;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
@@ -29,6 +31,7 @@ final class DryRunCheck {
     private final List<ConfigParticipant> voters = new ArrayList<>();
     private ConfigChange checked;
     private int suggestions;
+    private final boolean tooLarge;
 
     DryRunCheck(
             Voting voting,
@@ -41,10 +44,16 @@ final class DryRunCheck {
         this.pureGuards = List.copyOf(pureGuards);
         this.participants = participants;
         this.checked = change;
+        this.tooLarge = change.changedFiles().stream()
+                        .flatMap(file -> change.changedKeys(file).stream())
+                        .distinct()
+                        .count()
+                > ChangeForecast.CHANGED_KEYS_MAX;
     }
 
     /** Returns the first reason against the safe part of a change; empty for none. */
     String validate(ConfigChange change) {
+        if (tooLarge) return "";
         excludeUnsafeKeys(change);
         voters.clear();
         List<ConfigGuard> guards = new ArrayList<>(pureGuards);
@@ -78,6 +87,9 @@ final class DryRunCheck {
 
     /** Returns the response to the dry run, given the result of the last validation. */
     Answer respond(Directive directive, String rejection) {
+        if (tooLarge)
+            return Answer.abstain(
+                    directive, "a dry run checks at most " + ChangeForecast.CHANGED_KEYS_MAX + " changed keys");
         if (!rejection.isEmpty())
             return unchecked.isEmpty() || concernsOnlyCheckedKeys(rejection)
                     ? Answer.to(directive, Answer.Kind.REJECTED, rejection)
@@ -124,15 +136,17 @@ final class DryRunCheck {
 
     private ChangeForecast forecast() {
         Map<String, Entry> entries = new TreeMap<>();
-        Comparator<Entry> severity =
-                Comparator.comparingInt(each -> each.status().effect().severity());
+        Comparator<Entry> severity = Comparator.comparing((Entry each) -> each.warning() == Warning.UNCHECKED)
+                .thenComparingInt(each -> each.status().effect().severity());
         for (ConfigParticipant voter : voters)
             for (Entry each : voter.forecast(checked))
                 entries.merge(each.status().key(), each, BinaryOperator.maxBy(severity));
+        Set<String> reported = Set.copyOf(entries.keySet());
         String placeholders = checked.after().joinValuesWithPlaceholders();
         for (String file : checked.changedFiles())
             for (String key : checked.changedKeys(file))
-                entries.computeIfAbsent(key, same -> infer(file, key, placeholders));
+                if (!KeyAliases.isAliasOfAny(key, reported))
+                    entries.computeIfAbsent(key, same -> infer(file, key, placeholders));
         unchecked.forEach((key, cause) ->
                 entries.put(key, new Entry(new KeyStatus(key, Effect.UNKNOWN, cause), Warning.UNCHECKED)));
         ValueMasker masker = new ValueMasker(checked);

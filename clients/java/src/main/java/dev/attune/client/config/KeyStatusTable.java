@@ -1,6 +1,7 @@
 package dev.attune.client.config;
 
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.KeyAliases;
 import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
@@ -58,6 +59,8 @@ final class KeyStatusTable {
             for (String key : atStartup ? Set.<String>of() : change.changedKeys(file)) {
                 unplaced.remove(key);
                 KeyStatus status = result.statuses().get(key);
+                if (status == null
+                        && KeyAliases.isAliasOfAny(key, result.statuses().keySet())) continue;
                 if (status == null && !failure.isEmpty()) status = new KeyStatus(key, KeyStatus.Effect.FAILED, failure);
                 if (status == null) status = findOverride(change.after(), file, key);
                 Entry entry = next(entries.get(key), status, change, key, generation);

@@ -39,7 +39,7 @@ public record Layers(Function<String, @Nullable String> over, Map<String, String
     }
 
     /** Looks up a placeholder that is not a config key. A variable also matches by its unconverted name. */
-    private static @Nullable String outside(String name) {
+    static @Nullable String outside(String name) {
         String value = process(name);
         return value != null || name.isEmpty() ? value : System.getenv(name);
     }

@@ -5,8 +5,10 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.MaskedSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -26,6 +28,7 @@ final class ValueMasker {
     private final Set<String> values =
             new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
     private final List<String> plainFiles = new ArrayList<>();
+    private final Map<String, String> results = new HashMap<>();
 
     ValueMasker(ConfigChange change) {
         Set<String> changed = change.changedKeys();
@@ -69,6 +72,11 @@ final class ValueMasker {
 
     /** Masks the values, and the longer words that occur in a file that has secrets but no keys. */
     String mask(String message) {
+        // The statuses of many keys have the same detail.
+        return results.computeIfAbsent(message, this::replaceValues);
+    }
+
+    private String replaceValues(String message) {
         String masked = message;
         for (String value : values) masked = maskValue(masked, value);
         if (plainFiles.isEmpty()) return masked;

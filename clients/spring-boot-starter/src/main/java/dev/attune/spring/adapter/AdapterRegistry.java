@@ -35,7 +35,7 @@ public final class AdapterRegistry {
     /** Returns the enabled adapters that handle at least one of the keys, in order. */
     public List<ComponentAdapter> handling(Set<ConfigurationPropertyName> keys) {
         return adapters.stream()
-                .filter(adapter -> keys.stream().anyMatch(adapter::handles))
+                .filter(adapter -> keys.stream().anyMatch(adapter::observes))
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * Applies changed properties to a running component, such as a connection pool. The starter uses every bean of this
  * type, in {@code @Order}, unless {@code attune.adapters.<name>.enabled} is false.
  *
- * <p>{@link #validate} and {@link #apply} are called only if the adapter {@link #handles} a changed key. They run on
+ * <p>{@link #validate} and {@link #apply} are called only if the adapter {@link #observes} a changed key. They run on
  * the SDK's listener thread, one release at a time. The other methods can be called from any thread.
  */
 public interface ComponentAdapter {
@@ -19,6 +19,11 @@ public interface ComponentAdapter {
     /** Returns whether {@link #apply} makes the running component use a new value of this key. */
     boolean handles(ConfigurationPropertyName key);
 
+    /** Returns whether a change of this key calls the adapter. Override it to be called for keys that may not become live too. */
+    default boolean observes(ConfigurationPropertyName key) {
+        return handles(key);
+    }
+
     /**
      * Checks the new values. An exception rejects the release, and its message is the reason. This method must have no
      * side effects, because another instance can still reject the release.
@@ -27,7 +32,7 @@ public interface ComponentAdapter {
 
     /**
      * Returns whether {@link #validate} is also called for dry runs. Nobody has approved their values, so return true only if it opens no
-     * connection and runs no command while {@link PropertyChange#isDryRun} is true.
+     * connection and runs no command while {@link PropertyChange#isDryRun} is true. Otherwise a dry run reports its keys as not checked.
      */
     default boolean validatesDryRuns() {
         return false;

@@ -35,4 +35,10 @@ public interface PropertyChange {
 
     /** Reports that the changed keys at or below {@code prefix} need a restart, although the adapter handles them. */
     void requireRestart(String prefix, String reason);
+
+    /** Reports that the component ignores the changed keys at or below {@code prefix}. The hint may be empty. */
+    default void reportUnread(String prefix, String hint) {}
+
+    /** Reports that a dry run skips a check of the changed keys at or below {@code prefix}. Call it in {@link ComponentAdapter#forecast}. */
+    default void reportUnchecked(String prefix, String reason) {}
 }

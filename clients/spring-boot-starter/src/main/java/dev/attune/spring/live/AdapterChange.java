@@ -1,21 +1,26 @@
 package dev.attune.spring.live;
 
+import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.adapter.PropertyChange;
+import dev.attune.spring.live.ReleaseAttempt.Finding;
 import dev.attune.spring.source.PropertyDiff;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
 
-/** A release as one adapter sees it. Records the keys for which the adapter requires a restart. Not thread-safe. */
+/** A release as one adapter sees it. Records what the adapter reports about its keys. Not thread-safe. */
 final class AdapterChange implements PropertyChange {
     private final PropertyDiff diff;
     private final Environment environment;
     private final boolean dryRun;
-    private final Map<ConfigurationPropertyName, String> restartReasons = new LinkedHashMap<>();
+    private final Map<ConfigurationPropertyName, String> restartReasons = new HashMap<>();
+    private final Map<ConfigurationPropertyName, String> unreadHints = new HashMap<>();
+    private final Map<ConfigurationPropertyName, String> skippedChecks = new HashMap<>();
 
     AdapterChange(PropertyDiff diff, Environment environment, boolean dryRun) {
         this.dryRun = dryRun;
@@ -53,11 +58,34 @@ final class AdapterChange implements PropertyChange {
         restartReasons.put(PropertyDiff.nameOf(prefix), reason);
     }
 
-    /** Returns the adapter's reason why a key needs a restart, if it gave one. */
-    Optional<String> restartReason(ConfigurationPropertyName key) {
-        return restartReasons.entrySet().stream()
-                .filter(entry -> entry.getKey().equals(key) || entry.getKey().isAncestorOf(key))
-                .map(Map.Entry::getValue)
+    @Override
+    public void reportUnread(String prefix, String hint) {
+        unreadHints.put(PropertyDiff.nameOf(prefix), hint);
+    }
+
+    @Override
+    public void reportUnchecked(String prefix, String reason) {
+        skippedChecks.put(PropertyDiff.nameOf(prefix), reason);
+    }
+
+    /** Returns the effect of a key that the adapter handles. */
+    Finding toFinding(ConfigurationPropertyName key, String component) {
+        return find(unreadHints, key)
+                .map(hint -> new Finding("", Effect.NOT_READ, hint))
+                .or(() -> find(restartReasons, key)
+                        .map(reason -> new Finding("", Effect.RESTART_REQUIRED, component + ": " + reason)))
+                .orElse(new Finding("", Effect.LIVE, component));
+    }
+
+    Optional<String> findSkippedCheck(ConfigurationPropertyName key) {
+        return find(skippedChecks, key);
+    }
+
+    private static Optional<String> find(
+            Map<ConfigurationPropertyName, String> byPrefix, ConfigurationPropertyName key) {
+        return PropertyDiff.listPath(key)
+                .map(byPrefix::get)
+                .filter(Objects::nonNull)
                 .findFirst();
     }
 }

@@ -1,14 +1,15 @@
 package dev.attune.spring.live;
 
-import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.adapter.AdapterRegistry;
 import dev.attune.spring.adapter.ComponentAdapter;
-import dev.attune.spring.live.ReleaseAttempt.Finding;
+import dev.attune.spring.adapter.PropertyChange;
 import dev.attune.spring.source.PropertyDiff;
+import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /** Passes a release to the adapters that handle a changed key. */
 final class AdapterStep implements ReleaseStep {
@@ -53,12 +54,17 @@ final class AdapterStep implements ReleaseStep {
                 adapter.forecast(change);
                 if (!dryRun) adapter.apply(change, attempt);
             });
-            for (ConfigurationPropertyName key : keys)
-                attempt.reportForAdapter(
-                        key,
-                        change.restartReason(key)
-                                .map(reason -> new Finding("", Effect.RESTART_REQUIRED, component + ": " + reason))
-                                .orElse(new Finding("", Effect.LIVE, component)));
+            boolean skipped = dryRun && !adapter.validatesDryRuns() && hasValidation(adapter);
+            for (ConfigurationPropertyName key : keys) {
+                attempt.reportForAdapter(key, change.toFinding(key, component));
+                change.findSkippedCheck(key).ifPresent(reason -> attempt.reportUnchecked(key, reason));
+                if (skipped) attempt.reportUnchecked(key, component + " does not validate dry runs");
+            }
         }
+    }
+
+    private static boolean hasValidation(ComponentAdapter adapter) {
+        Method validate = ClassUtils.getMethodIfAvailable(adapter.getClass(), "validate", PropertyChange.class);
+        return validate == null || validate.getDeclaringClass() != ComponentAdapter.class;
     }
 }

@@ -26,8 +26,8 @@ final class KeyHints {
         return findDeclaration(PropertyDiff.nameOf(key))
                 .filter(Declaration::deprecated)
                 .map(each -> each.replacement().isEmpty()
-                        ? "the key is deprecated"
-                        : "the key was replaced by " + each.replacement())
+                        ? "deprecated"
+                        : "deprecated, and replaced by " + each.replacement())
                 .orElse("");
     }
 

@@ -3,6 +3,7 @@ package dev.attune.spring.live;
 import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
+import dev.attune.model.config.NearestKey;
 import dev.attune.spring.live.ReleaseAttempt.Finding;
 import dev.attune.spring.source.KeyReadLog;
 import dev.attune.spring.source.KeyReadLog.KeyReader;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -29,6 +31,8 @@ final class KeyStatusResolver {
             + "|logging\\.(level|group|config|file|pattern|charset|logback|log4j2|structured|threshold)"
             + "|spring\\.(main|profiles|config|application|output|banner))([.\\[].*)?");
 
+    private static final String IN_USE = "back at the value in use";
+    private static final String AT_STARTUP = "back at the startup value";
     private static final Finding READ_EARLY = new Finding("", Effect.RESTART_REQUIRED, "read at startup");
 
     private final ConfigurableListableBeanFactory factory;
@@ -49,7 +53,9 @@ final class KeyStatusResolver {
 
     /** @param queried tests whether a listener asked the event about a key */
     List<KeyStatus> resolve(ReleaseAttempt attempt, Predicate<String> queried) {
-        return resolve(attempt, queried, valuesInUse);
+        return resolve(attempt, queried, valuesInUse).stream()
+                .map(status -> addWarning(attempt.diff(), status).toStatus())
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     private List<KeyStatus> resolve(
@@ -59,9 +65,10 @@ final class KeyStatusResolver {
         Map<ConfigurationPropertyName, Set<KeyReader>> readers = reads.findReaders(diff.changedNames());
         List<KeyStatus> statuses = new ArrayList<>();
         for (String key : diff.releasedKeys()) {
-            Optional<KeyStatus> shadowed = diff.explainShadowed(key);
-            if (shadowed.isPresent()) {
-                statuses.add(shadowed.get());
+            Optional<KeyStatus> ignored = diff.explainShadowed(key)
+                    .or(() -> explainSpelling(attempt, key).filter(status -> !queried.test(key)));
+            if (ignored.isPresent()) {
+                statuses.add(ignored.get());
                 continue;
             }
             if (!diff.changedKeys().contains(key)) {
@@ -76,6 +83,15 @@ final class KeyStatusResolver {
         return statuses;
     }
 
+    /** Returns the status of a key that only {@code @Value} or the {@code Environment} looks up, in another spelling. */
+    private Optional<KeyStatus> explainSpelling(ReleaseAttempt attempt, String key) {
+        ConfigurationPropertyName name = PropertyDiff.nameOf(key);
+        return reads.findRequiredSpelling(key)
+                .filter(spelling -> !attempt.isBound(name) && !isReadEarly(name))
+                .filter(spelling -> attempt.diff().dependentsOf(name).isEmpty())
+                .map(spelling -> new KeyStatus(key, Effect.NOT_READ, NearestKey.suggest(key, List.of(spelling))));
+    }
+
     KeyHints createHints() {
         return new KeyHints(metadata, reads);
     }
@@ -83,7 +99,8 @@ final class KeyStatusResolver {
     /** A key that was already set gets no hint: code that has not run yet may read it. */
     private static Finding addHint(PropertyDiff diff, String key, Finding finding, KeyHints hints) {
         // Early keys are recognized by their prefix, so they can be misspelled too.
-        boolean doubtful = finding.effect() == Effect.NOT_READ || finding.equals(READ_EARLY);
+        boolean doubtful =
+                (finding.effect() == Effect.NOT_READ && finding.detail().isEmpty()) || finding.equals(READ_EARLY);
         if (!doubtful
                 || diff.oldValue(key).isPresent()
                 || !diff.dependentsOf(PropertyDiff.nameOf(key)).isEmpty()) return finding;
@@ -94,13 +111,30 @@ final class KeyStatusResolver {
     /** Returns what {@link #resolve} would report after an attempt that the steps have only forecast, and remembers nothing. */
     List<ChangeForecast.Entry> forecastChange(ReleaseAttempt attempt) {
         return resolve(attempt, key -> false, new HashMap<>(valuesInUse)).stream()
-                .map(status -> addWarning(attempt.diff(), status))
+                .map(status -> markUnchecked(attempt, addWarning(attempt.diff(), status)))
                 .toList();
+    }
+
+    /** Replaces the effect of a key whose check was skipped. Its detail keeps what is known. */
+    private static ChangeForecast.Entry markUnchecked(ReleaseAttempt attempt, ChangeForecast.Entry entry) {
+        KeyStatus status = entry.toStatus();
+        if (status.effect() == Effect.NOT_READ) return entry;
+        String rest = entry.warning() != ChangeForecast.Warning.NONE
+                ? "; " + status.detail()
+                : status.effect() == Effect.RESTART_REQUIRED ? "; needs a restart" : "";
+        return affectedNames(attempt.diff(), PropertyDiff.nameOf(status.key())).stream()
+                .flatMap(name -> attempt.findSkippedCheck(name).stream())
+                .findFirst()
+                .map(reason -> new ChangeForecast.Entry(
+                        new KeyStatus(status.key(), Effect.UNKNOWN, reason + rest), ChangeForecast.Warning.UNCHECKED))
+                .orElse(entry);
     }
 
     private ChangeForecast.Entry addWarning(PropertyDiff diff, KeyStatus status) {
         String key = status.key();
-        if (diff.isRemoved(key)) return ChangeForecast.Entry.of(status, true);
+        // The application has started without a key that is back at its startup value.
+        if (diff.isRemoved(key) && !List.of(IN_USE, AT_STARTUP).contains(status.detail()))
+            return ChangeForecast.Entry.of(status, true);
         // For example, the key belongs to another profile.
         if (!diff.changedKeys().contains(key) || diff.newValue(key).isEmpty())
             return new ChangeForecast.Entry(status, ChangeForecast.Warning.NONE);
@@ -121,7 +155,9 @@ final class KeyStatusResolver {
     Map<String, Effect> forecast(ReleaseAttempt attempt, boolean listened) {
         Map<String, Effect> effects = new HashMap<>();
         for (String key : attempt.diff().releasedKeys()) {
-            Effect inEnvironment = attempt.diff().explainUnchanged(key).effect();
+            Effect inEnvironment = explainSpelling(attempt, key)
+                    .orElseGet(() -> attempt.diff().explainUnchanged(key))
+                    .effect();
             if (inEnvironment == Effect.NOT_READ && listened) continue;
             effects.put(
                     key,
@@ -169,7 +205,7 @@ final class KeyStatusResolver {
         } else if (valuesInUse.computeIfAbsent(name, each -> diff.oldValue(key)).equals(diff.newValue(key))) {
             valuesInUse.remove(name);
             boolean certain = finding.effect() == Effect.RESTART_REQUIRED;
-            return new KeyStatus(key, Effect.LIVE, certain ? "back at the value in use" : "back at the startup value");
+            return new KeyStatus(key, Effect.LIVE, certain ? IN_USE : AT_STARTUP);
         }
         return new KeyStatus(key, finding.effect(), finding.detail());
     }

@@ -103,7 +103,9 @@ final class PropertiesStep implements ReleaseStep {
             if (finding == null && bean.isValueObject())
                 finding = usage.ofValueObject(bean, snapshots.hasHandle(bean.name()));
             if (finding == null) attempt.markModified(bean.name());
-            for (ConfigurationPropertyName key : new PropertiesChecker(binder, bean, attempt.diff()).findBoundKeys()) {
+            Set<ConfigurationPropertyName> keys = new PropertiesChecker(binder, bean, attempt.diff()).findBoundKeys();
+            attempt.markBound(keys);
+            for (ConfigurationPropertyName key : keys) {
                 if (finding != null) attempt.report(Set.of(key), finding);
                 // The forecast of all keys at startup lists only ineffective ones, so it skips the analysis of
                 // bytecode.
@@ -123,6 +125,7 @@ final class PropertiesStep implements ReleaseStep {
         for (PropertiesBean bean : affected(diff)) {
             Set<ConfigurationPropertyName> keys = new PropertiesChecker(binder, bean, diff).findBoundKeys();
             if (keys.isEmpty()) continue;
+            attempt.markBound(keys);
             Finding unchanged =
                     isRetired(bean, keys, diff) ? Finding.ofSingleRead(bean.name(), bean.name()) : whyUnchanged(bean);
             if (unchanged != null) attempt.report(keys, unchanged);

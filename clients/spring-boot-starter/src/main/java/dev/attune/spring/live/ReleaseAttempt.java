@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
@@ -32,6 +33,8 @@ public final class ReleaseAttempt implements UndoLog {
     private final List<Runnable> afterUndo = new ArrayList<>();
     private final Map<ConfigurationPropertyName, List<Finding>> findings = new HashMap<>();
     private final Map<ConfigurationPropertyName, Finding> adapterFindings = new HashMap<>();
+    private final Map<ConfigurationPropertyName, String> skippedChecks = new HashMap<>();
+    private final Set<ConfigurationPropertyName> boundKeys = new HashSet<>();
     private final Set<String> modifiedBeans = new HashSet<>();
     private Set<ConfigurationPropertyName> failedKeys = Set.of();
     private String failedComponent = "";
@@ -63,7 +66,7 @@ public final class ReleaseAttempt implements UndoLog {
         undo.push(action);
     }
 
-    /** Adds an action that runs after the whole undo log, when all beans have their old values again. */
+    @Override
     public void addAfterUndo(Runnable action) {
         afterUndo.add(action);
     }
@@ -148,6 +151,24 @@ public final class ReleaseAttempt implements UndoLog {
                 key,
                 finding,
                 (one, other) -> other.effect().severity() > one.effect().severity() ? other : one);
+    }
+
+    /** Records that a dry run skips a check of a key. */
+    public void reportUnchecked(ConfigurationPropertyName key, String reason) {
+        skippedChecks.put(key, reason);
+    }
+
+    Optional<String> findSkippedCheck(ConfigurationPropertyName key) {
+        return Optional.ofNullable(skippedChecks.get(key));
+    }
+
+    /** Records that a properties bean binds these keys, which it does in any spelling. */
+    void markBound(Set<ConfigurationPropertyName> keys) {
+        boundKeys.addAll(keys);
+    }
+
+    boolean isBound(ConfigurationPropertyName key) {
+        return boundKeys.contains(key);
     }
 
     List<Finding> findings(ConfigurationPropertyName key) {

@@ -6,12 +6,14 @@ import dev.attune.client.config.ConfigGuard;
 import dev.attune.client.config.ConfigParticipant;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.model.config.ChangeForecast;
+import dev.attune.model.config.KeyAliases;
 import dev.attune.model.config.KeyForecast;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.adapter.AdapterRegistry;
 import dev.attune.spring.bind.BindFailureFormatter;
 import dev.attune.spring.source.AttuneConnection;
+import dev.attune.spring.source.DryRunScreen;
 import dev.attune.spring.source.KeyReadLog.KeyReader;
 import dev.attune.spring.source.PropertyDiff;
 import java.util.ArrayList;
@@ -223,9 +225,11 @@ public final class ReleaseSwitch
         public Map<String, String> findUncheckableKeys(ConfigChange change) {
             synchronized (lock) {
                 ConfigChange effective = new ConfigChange(applied, findTarget(change));
+                DryRunScreen screen = new DryRunScreen(connection, environment, application, effective);
+                if (screen.isTooLarge()) return Map.of();
                 Map<String, String> found = new HashMap<>();
                 KeyHints hints = statusResolver.createHints();
-                for (String key : connection.listNewPlaceholders(application, effective)) {
+                for (String key : screen.listNewPlaceholders()) {
                     String hint = applied.keys().containsKey(key) ? "" : hints.suggest(key);
                     found.put(key, "a dry run resolves no new placeholder" + (hint.isEmpty() ? "" : "; " + hint));
                 }
@@ -274,10 +278,11 @@ public final class ReleaseSwitch
         /** Abstains if an unsafe key could not be left out, as when its file is deleted. */
         @Override
         public Optional<ConfigGuard> findDryRunGuard(ConfigChange change) {
-            if (!findUncheckableKeys(change).isEmpty()) return Optional.empty();
+            DryRunScreen screen = new DryRunScreen(connection, environment, application, change);
+            if (screen.isTooLarge() || !findUncheckableKeys(change).isEmpty()) return Optional.empty();
             return Optional.of(proposed -> {
                 synchronized (lock) {
-                    return validate(findTarget(proposed), true);
+                    return validate(findTarget(proposed), true).map(screen::maskHostValues);
                 }
             });
         }
@@ -377,6 +382,7 @@ public final class ReleaseSwitch
             failedKeys.removeAll(restored);
             failedKeys.removeAll(attempt.diff().releasedKeys());
             restored.removeAll(attempt.diff().releasedKeys());
+            restored.removeIf(key -> KeyAliases.isAliasOfAny(key, attempt.diff().releasedKeys()));
             restored.forEach(key -> statuses.add(new KeyStatus(key, Effect.LIVE, "back at the value in use")));
         }
 

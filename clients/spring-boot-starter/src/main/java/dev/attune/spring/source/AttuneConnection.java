@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -344,8 +345,13 @@ public final class AttuneConnection implements AutoCloseable {
 
     /** Returns the keys for which {@link #addsPlaceholder} is true. */
     public List<String> listNewPlaceholders(String name, ConfigChange change) {
+        return listNewPlaceholders(name, change, key -> true);
+    }
+
+    /** Like {@link #listNewPlaceholders(String, ConfigChange)}, but omits placeholders whose names are not set. */
+    List<String> listNewPlaceholders(String name, ConfigChange change, Predicate<String> isSet) {
         return listImports(name)
-                .flatMap(each -> each.listNewPlaceholders(change).stream())
+                .flatMap(each -> each.listNewPlaceholders(change, isSet).stream())
                 .toList();
     }
 
@@ -364,7 +370,7 @@ public final class AttuneConnection implements AutoCloseable {
         return keys.stream().map(KeptKeys::nameOf).collect(Collectors.toSet());
     }
 
-    private Stream<ImportedFiles> listImports(String name) {
+    Stream<ImportedFiles> listImports(String name) {
         return imports.values().stream()
                 .filter(each -> each.selection().application().equals(name));
     }

@@ -5,6 +5,7 @@ import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.client.config.KeptKeys;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.NewPlaceholders;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -182,10 +184,12 @@ final class ImportedFiles {
                 .toList();
     }
 
-    List<String> listNewPlaceholders(ConfigChange change) {
-        Set<Map.Entry<String, String>> added = listPlaceholders(change.after());
-        added.removeAll(listPlaceholders(change.before()));
-        return added.stream().map(Map.Entry::getKey).toList();
+    Set<String> listNewPlaceholders(ConfigChange change, Predicate<String> isSet) {
+        return NewPlaceholders.find(listPlaceholders(change.before()), listPlaceholders(change.after()), isSet);
+    }
+
+    int countAddedDocuments(ConfigChange change) {
+        return listAll(change.after()).size() - listAll(change.before()).size();
     }
 
     private Set<Map.Entry<String, String>> listPlaceholders(ConfigSnapshot state) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -154,6 +155,16 @@ public final class KeyReadLog {
                 if (PropertyDiff.nameOf(key).equals(name))
                     found.computeIfAbsent(name, each -> new HashSet<>()).addAll(readers.getOrDefault(key, Set.of()));
         return found;
+    }
+
+    /** Returns how the application spells a key, if none of its lookups finds this spelling. Only kebab case finds all. */
+    public Optional<String> findRequiredSpelling(String key) {
+        ConfigurationPropertyName name = PropertyDiff.nameOf(key);
+        List<String> lookups = spellings.getOrDefault(lettersOf(key), Set.of()).stream()
+                .filter(each -> PropertyDiff.nameOf(each).equals(name))
+                .toList();
+        boolean found = lookups.stream().anyMatch(each -> each.equals(key) || ConfigurationPropertyName.isValid(each));
+        return found ? Optional.empty() : lookups.stream().findFirst();
     }
 
     private static String lettersOf(String key) {

@@ -2,7 +2,9 @@ package dev.attune.spring.source;
 
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.client.config.KeptKeys;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.KeyAliases;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import java.util.Collection;
@@ -36,6 +38,7 @@ public final class PropertyDiff {
     private final PropertyView before;
     private final PropertyView after;
     private final Set<String> importedKeys;
+    private final Set<String> releasedFiles;
     private final Map<String, Set<String>> keysByFile = new HashMap<>();
     private final Set<String> releasedKeys = new TreeSet<>();
     private final Set<String> changedKeys = new TreeSet<>();
@@ -76,8 +79,9 @@ public final class PropertyDiff {
         this.importedKeys = connection.trying(application, change, () -> Objects.requireNonNull(connection.trial())
                 .changedKeys());
         releasedKeys.addAll(importedKeys);
-        for (String file : hypothetical ? change.after().files().keySet() : change.changedFiles())
-            releasedKeys.addAll(changedKeysOf(file));
+        this.releasedFiles = hypothetical ? change.after().files().keySet() : change.changedFiles();
+        for (String file : releasedFiles) releasedKeys.addAll(changedKeysOf(file));
+        releasedKeys.removeIf(key -> !importedKeys.contains(key) && KeyAliases.isAliasOfAny(key, importedKeys));
         if (hypotheticalKeys != null) releasedKeys.retainAll(hypotheticalKeys);
         this.before = new PropertyView(environment);
         this.after = new PropertyView(environment);
@@ -167,13 +171,13 @@ public final class PropertyDiff {
         return hypothetical;
     }
 
-    /** Returns whether a key changes because no imported file sets it any longer. A list that only gets shorter does not count. */
+    /** Returns whether a key changes because no imported file sets it any longer. A list that keeps an element does not count. */
     public boolean isRemoved(String key) {
         if (!changedKeys.contains(key) || key.matches(".*\\[[1-9]\\d*].*")) return false;
         return connection.inspect(application, change.after(), () -> {
             PropertyView.Winner winner = after.findWinner(key);
             return winner == null
-                    ? !after.hasValueBelow(nameOf(key))
+                    ? !after.hasValueBelow(nameOf(KeptKeys.nameOf(key)))
                     : connection.source(winner.source().getName()) == null;
         });
     }
@@ -237,7 +241,8 @@ public final class PropertyDiff {
             boolean released = own != null
                     && own.application().equals(application)
                     && own.files().stream()
-                            .anyMatch(file -> changedKeysOf(file.file()).contains(key));
+                            .anyMatch(file -> changedKeysOf(file.file()).contains(key)
+                                    || (importedKeys.contains(key) && releasedFiles.contains(file.file())));
             if (released && (hypothetical || importedKeys.contains(key)))
                 return new KeyStatus(key, Effect.LIVE, "the effective value is the same");
             if (winner == null || released)

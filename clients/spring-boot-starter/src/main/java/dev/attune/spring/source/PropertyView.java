@@ -133,6 +133,23 @@ public final class PropertyView {
         return null;
     }
 
+    /** Spring matches other spellings only for a placeholder in kebab case. */
+    private @Nullable Winner findExact(String key) {
+        for (ConfigurationPropertySource source : sources) {
+            Winner winner = find(source, key);
+            if (winner != null && hasExact(winner.source(), key)) return winner;
+        }
+        return null;
+    }
+
+    private static boolean hasExact(PropertySource<?> source, String key) {
+        try {
+            return source.getProperty(key) != null;
+        } catch (RuntimeException undecryptable) {
+            return true;
+        }
+    }
+
     private static @Nullable Winner find(ConfigurationPropertySource source, String key) {
         if (!(source.getUnderlyingSource() instanceof PropertySource<?> underlying)) return null;
         try {
@@ -187,7 +204,7 @@ public final class PropertyView {
             public @Nullable Object getProperty(String key) {
                 if (key.startsWith("random.")) return key;
                 references.add(key);
-                Winner winner = findWinner(key, null);
+                Winner winner = ConfigurationPropertyName.isValid(key) ? findWinner(key, null) : findExact(key);
                 return winner == null ? null : winner.text();
             }
         });

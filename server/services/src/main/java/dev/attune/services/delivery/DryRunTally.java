@@ -71,9 +71,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         // Few of the applications that import a file read all its keys.
         if (warning == Warning.NOT_READ && status.detail().isEmpty() && read.contains(status.key()))
             warning = Warning.NONE;
-        String detail = status.detail();
-        if (warning == Warning.REMOVED)
-            detail = "removed, but the application reads it" + (detail.isEmpty() ? "" : "; " + detail);
+        String detail = row.entry.toStatus().detail();
         String effect = warning == Warning.UNCHECKED
                 ? VoteResponse.UNCHECKED
                 : status.effect().label();

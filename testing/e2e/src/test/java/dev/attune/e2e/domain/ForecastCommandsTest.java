@@ -55,10 +55,22 @@ class ForecastCommandsTest extends VotingFixture {
     void newPlaceholder_leavesOnlyItsKeyUnchecked() throws Exception {
         connectReader();
 
-        assertThat(exits(1, plan("size=many\ntimeout=${WAIT:5}\n"))).contains("would be refused");
-        assertThat(ok(plan("size=2\ntimeout=${WAIT:5}\n")))
+        assertThat(exits(1, plan("size=many\ntimeout=${java.home:5}\n"))).contains("would be refused");
+        assertThat(ok(plan("size=2\ntimeout=${java.home:5}\n")))
                 .contains("accepted by 1 of 1", "size: live", "timeout: not checked");
-        assertThat(ok(plan("size=${SIZE:many}\n"))).contains("not checked: no vote");
+        assertThat(ok(plan("size=${java.home:many}\n"))).contains("not checked: no vote");
+        assertThat(exits(1, plan("size=${UNSET_SIZE:many}\n"))).contains("would be refused");
+    }
+
+    @Test
+    void importedKey_isOverriddenOnlyIfTheImportingFileSetsIt() throws Exception {
+        String common = environment + "/orders/common.properties";
+        put(common, "size=1\ntimeout=5\n");
+        put(file, "attune.import=common.properties\ntimeout=6\n");
+        connectReader();
+
+        assertThat(ok("set " + common + " size 2")).doesNotContain("overridden");
+        assertThat(ok("set " + common + " timeout 7")).contains("overridden");
     }
 
     @Test

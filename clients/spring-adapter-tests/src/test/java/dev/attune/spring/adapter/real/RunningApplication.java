@@ -3,8 +3,11 @@ package dev.attune.spring.adapter.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.api.apply.VoteResponse;
 import dev.attune.client.config.Config;
+import dev.attune.config.record.Records;
 import dev.attune.harness.rest.RestClient;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.signal.Measurement;
 import dev.attune.spring.adapter.ComponentAdapter;
@@ -12,12 +15,15 @@ import dev.attune.spring.live.AttuneReleaseEvent;
 import dev.attune.testkit.TestServer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -134,6 +140,29 @@ final class RunningApplication implements AutoCloseable {
         return applied.get()
                 ? Optional.empty()
                 : Optional.of(config.rejectedUpdate().orElseThrow().reason());
+    }
+
+    /** Returns the summary of a dry run, and a line for each key. Asks again if the instance misses the vote, or its status is outdated. */
+    String dryRun(String... lines) {
+        long current =
+                Objects.requireNonNull(config.snapshot().files().get(FILE)).release();
+        Map<String, Object> edit =
+                Map.of("application", NAME, "file", FILE, "base", current, "text", render(String.join("\n", lines)));
+        String body = Records.write(Map.of("edits", List.of(edit))).toUtf8();
+        RestClient client = RestClient.of(server.endpoint()).withToken(server.token());
+        VoteResponse vote = await().forever()
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> Records.read(
+                                Bytes.utf8(client.call("POST", "/api/v1/envs/test/vote", body)), VoteResponse.class),
+                        each -> !each.summary().matches(".*(no response|already rejects).*"));
+        return vote.summary()
+                + Stream.ofNullable(vote.forecast())
+                        .flatMap(List::stream)
+                        .filter(each -> !each.key().equals("release"))
+                        .map(each ->
+                                "\n" + each.key() + " " + each.effect() + (each.warning() ? "! " + each.detail() : ""))
+                        .collect(Collectors.joining());
     }
 
     /** Releases lines, and checks that the key of each is reported as live. */

@@ -527,4 +527,30 @@ class ServletAdaptersTest {
         assertThat(app.bean(RetryRegistry.class).retry("pay")).isSameAs(retry);
         assertThat(app.bean(AdapterApplication.Stock.class).query().reason()).isEqualTo("10000/5000");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "jobs.cron=*/5 * * * *, rejected",
+        "jobs.cron=0 */5 * * * *, jobs.cron live",
+        "jobs.cron=#{1 / 0}, jobs.cron unchecked",
+        "spring.datasource.password=other, password unchecked",
+        "resilience4j.circuitbreaker.instances.pay.base-config=missing, rejected",
+        "resilience4j.retry.instances.pay.max-attempts=3, max-attempts live",
+        "resilience4j.retry.instances.pay.result-predicate=java.lang.Object, result-predicate unchecked"
+    })
+    void dryRun_makesEachCheckWithoutSideEffects(String line, String result) {
+        assertThat(app.dryRun(line)).contains(result);
+    }
+
+    @Test
+    void resilience4jBackends_areInstances() {
+        for (int attempts : List.of(6, 7)) {
+            app.releaseLive("resilience4j.retry.backends.ship.max-attempts=" + attempts);
+            assertThat(app.bean(RetryRegistry.class)
+                            .retry("ship")
+                            .getRetryConfig()
+                            .getMaxAttempts())
+                    .isEqualTo(attempts);
+        }
+    }
 }

@@ -124,6 +124,7 @@ final class DruidPool {
     }
 
     void forecast(PropertyChange change) {
+        loginKeys().forEach(key -> change.reportUnchecked(key, DatabaseCheck.SKIPPED));
         Binder binder = change.binder();
         if (!isConfigured(binder, initialSizeKey, pool.getInitialSize()))
             change.requireRestart(initialSizeKey, "the pool uses it only when it starts");

@@ -14,7 +14,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationEvent;
@@ -30,10 +33,15 @@ import org.springframework.util.StringUtils;
 public final class GatewayAdapter implements ComponentAdapter, ApplicationListener<ApplicationEvent> {
     private static final String PACKAGE = "org.springframework.cloud.gateway.";
     private static final String LOCATOR_BEAN = "routeDefinitionRouteLocator";
+    private static final String CORS_LISTENER_BEAN = "corsGatewayFilterApplicationListener";
+    private static final String CORS = ".globalcors.cors-configurations";
+    private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("spring.cloud.gateway");
     private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(30);
 
     private final ConfigurableApplicationContext context;
     private final RouteWeights weights;
+    // Null until the gateway's properties are found.
+    private volatile @Nullable String knownPrefix;
     private volatile CompletableFuture<Optional<Object>> reloadFailure = new CompletableFuture<>();
 
     public GatewayAdapter(ConfigurableApplicationContext context) {
@@ -54,25 +62,88 @@ public final class GatewayAdapter implements ComponentAdapter, ApplicationListen
 
     /** The prefix depends on the version of the gateway. */
     private Optional<String> findPrefix() {
-        return findPropertiesBean().flatMap(bean -> LibraryCalls.findPrefix(context.getBeanFactory(), bean));
+        if (knownPrefix == null)
+            knownPrefix = findPropertiesBean()
+                    .flatMap(bean -> LibraryCalls.findPrefix(context.getBeanFactory(), bean))
+                    .orElse(null);
+        return Optional.ofNullable(knownPrefix);
+    }
+
+    /** A reload also reads other settings of the gateway. Without one now, they would take effect with some later release. */
+    @Override
+    public boolean observes(ConfigurationPropertyName key) {
+        return ROOT.isAncestorOf(key) && findPrefix().isPresent();
     }
 
     @Override
     public boolean handles(ConfigurationPropertyName key) {
-        if (!ConfigurationPropertyName.of("spring.cloud.gateway").isAncestorOf(key)) return false;
-        return findPrefix().stream()
-                .flatMap(prefix -> Stream.of(prefix + ".routes", prefix + ".default-filters"))
-                .map(ConfigurationPropertyName::of)
-                .anyMatch(name -> name.equals(key) || name.isAncestorOf(key));
+        return observes(key)
+                && (isIn(".routes", key)
+                        || isIn(".default-filters", key)
+                        || (isIn(CORS, key) && context.containsBean(CORS_LISTENER_BEAN)));
+    }
+
+    private boolean isIn(String section, ConfigurationPropertyName key) {
+        ConfigurationPropertyName name =
+                ConfigurationPropertyName.of(findPrefix().orElseThrow() + section);
+        return name.equals(key) || name.isAncestorOf(key);
+    }
+
+    private boolean changesRoutes(PropertyChange change) {
+        return Stream.of(".routes", ".default-filters")
+                .anyMatch(section -> change.hasChanged(findPrefix().orElseThrow() + section));
+    }
+
+    @Override
+    public boolean validatesDryRuns() {
+        return true;
     }
 
     @Override
     public void validate(PropertyChange change) {
-        new RouteChecker(context.getBean(LOCATOR_BEAN)).check(bind(change.binder()));
+        if (!changesRoutes(change)) return;
+        String prefix = findPrefix().orElseThrow();
+        new RouteChecker(findFactories(), RoutePart.listAll(prefix, properties()))
+                .check(prefix, bind(change.binder(), BindHandler.DEFAULT), change.isDryRun());
     }
 
-    private Object bind(Binder binder) {
-        return binder.bindOrCreate(findPrefix().orElseThrow(), ClassUtils.getUserClass(properties()));
+    @Override
+    public void forecast(PropertyChange change) {
+        String prefix = findPrefix().orElseThrow();
+        RouteFactories factories = findFactories();
+        IgnoredRouteKeys ignored = new IgnoredRouteKeys(change, factories);
+        BinderTrace trace = new BinderTrace(true);
+        if (change.hasChanged(prefix + CORS)) forecastCors(change, prefix, trace);
+        if (changesRoutes(change)) {
+            Object bound = bind(change.binder(), trace);
+            RouteChecker checker = new RouteChecker(factories, RoutePart.listAll(prefix, properties()));
+            for (RoutePart part : RoutePart.listAll(prefix, bound)) {
+                checker.findSideEffect(part.definition())
+                        .ifPresent(reason -> change.reportUnchecked(part.key(), reason));
+                ignored.checkArguments(part);
+            }
+            List<?> routes = (List<?>) LibraryCalls.get(bound, "getRoutes");
+            for (int i = 0; i < routes.size(); i++) ignored.checkMetadata(prefix + ".routes[" + i + "]", routes.get(i));
+        }
+        change.changedKeys().stream().filter(this::handles).forEach(key -> ignored.checkKey(key, trace));
+    }
+
+    private void forecastCors(PropertyChange change, String prefix, BinderTrace trace) {
+        Class<?> type = ClassUtils.resolveClassName(PACKAGE + "config.GlobalCorsProperties", context.getClassLoader());
+        change.binder().bind(prefix + ".globalcors", Bindable.of(type), trace);
+        if (change.binder()
+                .bind(prefix + ".globalcors.add-to-simple-url-handler-mapping", Boolean.class)
+                .orElse(false))
+            change.requireRestart(prefix + CORS, "requests that match no route keep the settings from startup");
+    }
+
+    private RouteFactories findFactories() {
+        return new RouteFactories(context, context.getBean(LOCATOR_BEAN));
+    }
+
+    private Object bind(Binder binder, BindHandler handler) {
+        return binder.bindOrCreate(
+                findPrefix().orElseThrow(), Bindable.of(ClassUtils.getUserClass(properties())), handler);
     }
 
     private Object properties() {
@@ -81,14 +152,21 @@ public final class GatewayAdapter implements ComponentAdapter, ApplicationListen
 
     @Override
     public void apply(PropertyChange change, UndoLog undo) {
-        undo.add(() -> reload(Binder.get(context.getEnvironment())));
-        reload(change.binder());
+        undo.addAfterUndo(this::reload);
+        if (changesRoutes(change)) {
+            undo.add(() -> setRoutes(Binder.get(context.getEnvironment())));
+            setRoutes(change.binder());
+        }
+        reload();
     }
 
-    private void reload(Binder binder) {
-        Object bound = bind(binder);
+    private void setRoutes(Binder binder) {
+        Object bound = bind(binder, BindHandler.DEFAULT);
         for (String property : List.of("Routes", "DefaultFilters"))
             LibraryCalls.call(properties(), "set" + property, LibraryCalls.get(bound, "get" + property));
+    }
+
+    private void reload() {
         CompletableFuture<Optional<Object>> result = new CompletableFuture<>();
         reloadFailure = result;
         weights.beginReload();

@@ -1,5 +1,6 @@
 package dev.attune.spring.adapter.hikari;
 
+import dev.attune.spring.adapter.support.DatabaseCheck;
 import dev.attune.spring.live.ReleaseAttempt;
 import dev.attune.spring.live.ReleaseStep;
 import dev.attune.spring.source.PropertyDiff;
@@ -21,6 +22,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 public final class ConnectionSetupStep implements ReleaseStep {
     // The SQL states of a syntax error in H2 and in PostgreSQL.
     private static final Set<String> SYNTAX_ERRORS = Set.of("42001", "42601");
+    private static final List<String> PROPERTIES = List.of("schema", "connection-init-sql", "connection-test-query");
 
     private final HikariPoolRegistry registry;
 
@@ -31,10 +33,19 @@ public final class ConnectionSetupStep implements ReleaseStep {
     @Override
     public void validate(PropertyDiff diff) {
         for (ManagedPool pool : registry.pools())
-            for (String property : List.of("schema", "connection-init-sql", "connection-test-query")) {
+            for (String property : PROPERTIES) {
                 ConfigurationPropertyName key = ConfigurationPropertyName.of(pool.prefix() + "." + property);
                 if (diff.hasChanged(key))
                     check(pool, key, property.equals("schema"), diff.newValues().binder());
+            }
+    }
+
+    @Override
+    public void forecast(ReleaseAttempt attempt) {
+        for (ManagedPool pool : registry.pools())
+            for (String property : PROPERTIES) {
+                ConfigurationPropertyName key = ConfigurationPropertyName.of(pool.prefix() + "." + property);
+                if (attempt.diff().hasChanged(key)) attempt.reportUnchecked(key, DatabaseCheck.SKIPPED);
             }
     }
 

@@ -77,6 +77,7 @@ final class PoolCredentials {
     }
 
     void forecast(PropertyChange change) {
+        Stream.concat(keys(), urlKeys()).forEach(key -> change.reportUnchecked(key, DatabaseCheck.SKIPPED));
         if (hasSameDatabase(change.binder())) return;
         urlKeys().forEach(key -> change.requireRestart(key, "a running pool keeps its URL"));
         keys().forEach(key -> change.requireRestart(key, "the URL has changed too"));

@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -28,6 +28,8 @@ import org.springframework.util.StringUtils;
 /** Applies the keys of one Resilience4j module to the instances and shared configurations of its registry. */
 final class ManagedRegistry<E, C> {
     private static final String INSTANCES = "instances";
+    // The library's alias of "instances".
+    private static final String BACKENDS = "backends";
     private static final String CONFIGS = "configs";
     private static final String DEFAULT = "default";
 
@@ -47,6 +49,9 @@ final class ManagedRegistry<E, C> {
     private final String moduleName;
     private final String prefix;
     private final Set<String> entryProperties;
+    // The properties that name a class, which the library instantiates.
+    private final Set<String> classProperties;
+    private final List<String> sections;
     // The shared configuration of each instance without an entry. An instance stops referring to it once it is changed.
     private final Map<String, String> sharedConfigNames = new HashMap<>();
 
@@ -64,7 +69,17 @@ final class ManagedRegistry<E, C> {
         this.prefix = "resilience4j." + moduleName.toLowerCase(Locale.ROOT);
         Class<?> entryType = ClassUtils.resolveClassName(
                 propertiesType.getName() + "$InstanceProperties", propertiesType.getClassLoader());
-        this.entryProperties = Arrays.stream(entryType.getMethods())
+        this.entryProperties = listProperties(entryType, method -> true);
+        this.classProperties = listProperties(
+                entryType, method -> List.of(method.getParameterTypes()).contains(Class.class));
+        this.sections = ClassUtils.hasMethod(propertiesType, "getBackends")
+                ? List.of(INSTANCES, BACKENDS, CONFIGS)
+                : List.of(INSTANCES, CONFIGS);
+    }
+
+    private static Set<String> listProperties(Class<?> entryType, Predicate<Method> setters) {
+        return Arrays.stream(entryType.getMethods())
+                .filter(setters)
                 .map(Method::getName)
                 .filter(name -> name.startsWith("set"))
                 .map(name -> name.substring(3).toLowerCase(Locale.ROOT))
@@ -101,11 +116,11 @@ final class ManagedRegistry<E, C> {
     }
 
     boolean handles(ConfigurationPropertyName key) {
-        return key.getNumberOfElements() >= 5
+        int size = key.getNumberOfElements();
+        return (size == 5 || (size == 6 && key.isNumericIndex(5)))
                 && entryProperties.contains(propertyOf(key))
-                && Stream.of(INSTANCES, CONFIGS)
-                        .anyMatch(section -> ConfigurationPropertyName.of(prefix + "." + section)
-                                .isAncestorOf(key));
+                && sections.stream().anyMatch(section -> ConfigurationPropertyName.of(prefix + "." + section)
+                        .isAncestorOf(key));
     }
 
     private static String propertyOf(ConfigurationPropertyName key) {
@@ -114,9 +129,13 @@ final class ManagedRegistry<E, C> {
     }
 
     void validate(PropertyChange change) {
-        if (!change.hasChanged(prefix)) return;
+        if (!change.hasChanged(prefix) || (change.isDryRun() && changesClass(change))) return;
         ModuleProperties properties = bind(change);
         for (String section : List.of(CONFIGS, INSTANCES)) buildChanged(change, properties, section);
+    }
+
+    private boolean changesClass(PropertyChange change) {
+        return change.changedKeys().stream().anyMatch(key -> handles(key) && classProperties.contains(propertyOf(key)));
     }
 
     private ModuleProperties bind(PropertyChange change) {
@@ -145,10 +164,12 @@ final class ManagedRegistry<E, C> {
 
     private boolean hasChanged(PropertyChange change, String section, String name) {
         return change.hasChanged(prefix + "." + section + "." + name)
-                || change.hasChanged(prefix + "." + section + "[" + name + "]");
+                || change.hasChanged(prefix + "." + section + "[" + name + "]")
+                || (section.equals(INSTANCES) && hasChanged(change, BACKENDS, name));
     }
 
     void forecast(PropertyChange change) {
+        if (changesClass(change)) change.reportUnchecked(prefix, "a dry run instantiates no new class");
         for (ConfigurationPropertyName key : change.changedKeys())
             if (handles(key) && STARTUP_PROPERTIES.contains(propertyOf(key)))
                 change.requireRestart(key.toString(), "Resilience4j reads this key at startup");
@@ -230,7 +251,12 @@ final class ManagedRegistry<E, C> {
         registry().replace(name, next);
         List<String> holders = findPossibleHolders();
         if (holders.isEmpty()) return;
-        for (String scope : List.of(INSTANCES + "." + name, INSTANCES + "[" + name + "]", CONFIGS))
+        for (String scope : List.of(
+                INSTANCES + "." + name,
+                INSTANCES + "[" + name + "]",
+                BACKENDS + "." + name,
+                BACKENDS + "[" + name + "]",
+                CONFIGS))
             change.requireRestart(
                     prefix + "." + scope,
                     "the registry has a new " + name + ", but " + holders + " may hold the old one");

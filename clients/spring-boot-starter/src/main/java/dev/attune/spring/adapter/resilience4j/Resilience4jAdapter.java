@@ -45,6 +45,11 @@ public final class Resilience4jAdapter implements ComponentAdapter {
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public void validate(PropertyChange change) {
         registries.forEach(registry -> registry.validate(change));
     }

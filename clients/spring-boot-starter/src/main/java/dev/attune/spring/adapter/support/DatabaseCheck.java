@@ -10,6 +10,9 @@ import java.util.concurrent.TimeoutException;
 /** A check that connects to a database, and closes its connection itself. */
 @FunctionalInterface
 public interface DatabaseCheck {
+    /** The reason for which a dry run does not check a key. */
+    String SKIPPED = "a dry run does not log in to the database";
+
     /** Short enough that the rejection reaches a write which waits for it. */
     int TIMEOUT_SECONDS = 5;
 

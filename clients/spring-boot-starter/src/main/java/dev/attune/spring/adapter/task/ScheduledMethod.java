@@ -73,6 +73,14 @@ final class ScheduledMethod {
         return keys;
     }
 
+    /** Returns the attributes in which Spring resolves placeholders and expressions. */
+    List<String> listTexts() {
+        return schedules.stream()
+                .flatMap(schedule -> AnnotationUtils.getAnnotationAttributes(schedule).values().stream())
+                .map(String::valueOf)
+                .toList();
+    }
+
     /** Returns false for reactive methods, whose tasks have no name, and for one-time tasks, which would run again. */
     boolean canReschedule() {
         return method.getReturnType() == void.class && schedules.stream().allMatch(ScheduledMethod::isPeriodic);

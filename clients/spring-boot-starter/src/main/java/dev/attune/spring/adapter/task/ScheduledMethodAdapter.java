@@ -86,15 +86,26 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
     }
 
     @Override
+    public boolean validatesDryRuns() {
+        return true;
+    }
+
+    @Override
     public void validate(PropertyChange change) {
         ScheduledAnnotationBeanPostProcessor parser = createParser();
         for (ScheduledMethod method : findChanged(change)) {
             try {
-                method.scheduleIn(parser);
+                if (!isUnsafe(change, method)) method.scheduleIn(parser);
             } catch (RuntimeException e) {
                 throw new IllegalArgumentException(method.keys() + ": " + e.getMessage());
             }
         }
+    }
+
+    private boolean isUnsafe(PropertyChange change, ScheduledMethod method) {
+        return change.isDryRun()
+                && method.listTexts().stream().anyMatch(text -> String.valueOf(factory.resolveEmbeddedValue(text))
+                        .contains("#{"));
     }
 
     private ScheduledAnnotationBeanPostProcessor createParser() {
@@ -123,10 +134,12 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
     @Override
     public void forecast(PropertyChange change) {
         for (ScheduledMethod method : findChanged(change))
-            if (!method.canReschedule())
-                method.keys()
-                        .forEach(key -> change.requireRestart(
-                                key.toString(), method.taskName() + " is not a periodic void method"));
+            for (ConfigurationPropertyName key : method.keys()) {
+                if (isUnsafe(change, method))
+                    change.reportUnchecked(key.toString(), "a dry run evaluates no expression");
+                if (!method.canReschedule())
+                    change.requireRestart(key.toString(), method.taskName() + " is not a periodic void method");
+            }
     }
 
     @Override

@@ -267,4 +267,17 @@ final class DryRunForecastTest {
             assertThat(context.getBean(Checkout.class).factor).isEqualTo(2);
         }
     }
+
+    @Test
+    void rejection_doesNotQuoteAValueOfTheHost() throws Exception {
+        server.put(Started.ENVIRONMENT, "masked", FILE, "{rate: 1, discount: '${rate:${host.token}}'}");
+        try (ConfigurableApplicationContext context =
+                Started.app(server, "masked", Application.class, "host.token=hunter2")) {
+            assertThat(vote("masked", "{discount: '${rate:${host.token}}'}").summary())
+                    .contains("rejected", "***")
+                    .doesNotContain("hunter2");
+            assertThat(vote("masked", "{discount: '${host.token}'}").summary()).doesNotContain("rejected", "hunter2");
+            assertThat(context.getBean(Checkout.class).discount).isEqualTo(1);
+        }
+    }
 }

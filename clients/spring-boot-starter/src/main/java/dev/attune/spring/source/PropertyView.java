@@ -40,6 +40,7 @@ public final class PropertyView {
     private final List<ConfigurationPropertySource> sources = new ArrayList<>();
     private final PlaceholdersResolver placeholders;
     private final Map<String, ResolvedText> resolvedTexts = new HashMap<>();
+    private final Map<String, Optional<Winner>> winners = new HashMap<>();
 
     private record ResolvedText(String text, Set<String> references) {}
 
@@ -103,7 +104,9 @@ public final class PropertyView {
     /** Returns the source that binding takes the key from, or null. A list comes whole from one source. */
     public @Nullable Winner findWinner(String key) {
         Matcher element = LIST_ELEMENT.matcher(key);
-        return findWinner(key, element.matches() ? element.group(1) : null);
+        return winners.computeIfAbsent(
+                        key, each -> Optional.ofNullable(findWinner(key, element.matches() ? element.group(1) : null)))
+                .orElse(null);
     }
 
     /**

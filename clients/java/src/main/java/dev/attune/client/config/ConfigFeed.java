@@ -576,7 +576,8 @@ final class ConfigFeed extends Stream {
             failedChange = result.failure().isEmpty() ? null : change;
         }
         if (role == SubscriptionRole.INSTANCE)
-            working.discardIfFailed(change, clusterId(), !result.failure().isEmpty(), resources.disk());
+            working.discardIfFailed(
+                    change, clusterId(), !result.failure().isEmpty() || voting.omitsFailedValues(), resources.disk());
         if (changed) listeners.notifyAll(change, result);
         if (role == SubscriptionRole.SUPERVISOR) working.record(change, clusterId(), result.failure());
         List<KeyStatus> statuses = reporter.recordApplied(change, result, notification.generation);

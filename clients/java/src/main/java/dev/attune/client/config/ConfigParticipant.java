@@ -87,4 +87,12 @@ public interface ConfigParticipant {
     default List<KeyStatus> keyStatuses(ConfigChange change) {
         return List.of();
     }
+
+    /**
+     * Returns whether the application runs without published values that it has failed to apply earlier. The offline cache then stays
+     * at the state from before the failure. Called after {@link #apply} or {@link #revert}.
+     */
+    default boolean omitsFailedValues() {
+        return false;
+    }
 }

@@ -98,6 +98,11 @@ final class Voting {
                 .findFirst();
     }
 
+    /** See {@link ConfigParticipant#omitsFailedValues}. */
+    boolean omitsFailedValues() {
+        return participants.stream().anyMatch(each -> each.participant().omitsFailedValues());
+    }
+
     private static String reasonOf(java.util.function.Supplier<Optional<String>> ask) {
         try {
             return ask.get().orElse("");

@@ -210,9 +210,7 @@ public final class ReleaseSwitch
         }
 
         private FailedWrites findFailedAfter(ConfigChange change) {
-            return failed.equals(FailedWrites.NONE)
-                    ? failed
-                    : failed.afterUpdateOf(connection.listWrittenKeys(application, change));
+            return omitsFailedValues() ? failed.afterUpdateOf(connection.listWrittenKeys(application, change)) : failed;
         }
 
         /** Returns the snapshot that an update is meant to bring, including the rest of the failed writes that it repairs. */
@@ -252,12 +250,13 @@ public final class ReleaseSwitch
         @Override
         public List<ChangeForecast.Entry> forecast(ConfigChange change) {
             synchronized (lock) {
+                boolean direct = usesSdkDirectly();
                 ConfigSnapshot next = findTarget(change);
                 PropertyDiff diff = diff(applied, next);
                 return connection
                         .inspect(application, next, () -> statusResolver.forecastChange(forecastSteps(diff)))
                         .stream()
-                        .filter(each -> !isLeftToSdk(diff, each.status()))
+                        .filter(each -> !direct || !isLeftToSdk(diff, each.status()))
                         .toList();
             }
         }
@@ -269,10 +268,10 @@ public final class ReleaseSwitch
         }
 
         /** The SDK knows best whether the application reads a key through the injected {@link Config}, unless the key is misspelled. */
-        private boolean isLeftToSdk(PropertyDiff diff, KeyStatus status) {
+        private static boolean isLeftToSdk(PropertyDiff diff, KeyStatus status) {
             boolean hinted = diff.changedKeys().contains(status.key())
                     && !status.detail().isEmpty();
-            return status.effect() == Effect.NOT_READ && !hinted && usesSdkDirectly();
+            return status.effect() == Effect.NOT_READ && !hinted;
         }
 
         /** Abstains if an unsafe key could not be left out, as when its file is deleted. */
@@ -374,7 +373,7 @@ public final class ReleaseSwitch
             }
             applied = next;
             statuses = statusResolver.resolve(attempt, event::wasQueried);
-            statuses.removeIf(each -> isLeftToSdk(attempt.diff(), each));
+            if (usesSdkDirectly()) statuses.removeIf(each -> isLeftToSdk(attempt.diff(), each));
             log(event);
             Set<String> restored = new HashSet<>(change.changedKeys());
             // The SDK does not know the keys of profile documents, so it would keep their failure.
@@ -431,6 +430,11 @@ public final class ReleaseSwitch
                             : "");
             if (statuses.stream().anyMatch(each -> each.effect().severity() > Effect.LIVE.severity())) LOG.warn(line);
             else LOG.info(line);
+        }
+
+        @Override
+        public boolean omitsFailedValues() {
+            return !failed.equals(FailedWrites.NONE);
         }
 
         @Override

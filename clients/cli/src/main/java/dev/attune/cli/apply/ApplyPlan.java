@@ -1,11 +1,13 @@
 package dev.attune.cli.apply;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.cli.migration.ImportedEnvironment;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,15 @@ public record ApplyPlan(
      * @param needs the files that must be released first
      * @param rolloutPolicy the policy that demands a rollout; empty for none
      */
-    public record Step(List<PlannedFile> files, Set<PlannedFile> needs, String rolloutPolicy) {}
+    public record Step(List<PlannedFile> files, Set<PlannedFile> needs, String rolloutPolicy) {
+        /** Returns a rollout that delivers earlier values of the source to one of the files. */
+        public Optional<SourceRollout> findRunning() {
+            return files.stream()
+                    .flatMap(file -> ApiValues.orEmpty(file.drift().rollouts()).stream())
+                    .filter(each -> !each.obsolete())
+                    .findFirst();
+        }
+    }
 
     public List<PlannedFile> files() {
         return changes.stream().flatMap(each -> each.files.stream()).toList();

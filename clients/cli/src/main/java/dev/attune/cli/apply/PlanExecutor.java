@@ -62,7 +62,9 @@ public final class PlanExecutor {
                             !rollout,
                             retry,
                             step.files().stream().map(PlannedFile::desired).toList(),
-                            rollouts.findRequested()));
+                            rollouts.findRequested(),
+                            // Only a node that reports rollouts knows this field.
+                            step.findRunning().isPresent() ? true : null));
                     if (changes.isEmpty()) source.recordCommit(plan.commit());
                     if (PlanResult.isReleased(change)) delivered = change.id();
                     if (change.releasable()) change = rollouts.start(change);

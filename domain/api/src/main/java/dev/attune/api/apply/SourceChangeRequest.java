@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param release whether to release the change if it is approved
  * @param retry whether to try a change again that was rejected or rolled back
  * @param rollout the rollout that the approvals are to cover; null for the default
+ * @param besideRollouts true if the caller knows that the files are in rollouts, and will not queue the change behind them
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SourceChangeRequest(
@@ -20,11 +21,12 @@ public record SourceChangeRequest(
         boolean release,
         boolean retry,
         List<DesiredFile> files,
-        @Nullable StartRolloutRequest rollout) {
+        @Nullable StartRolloutRequest rollout,
+        @Nullable Boolean besideRollouts) {
     /** Creates a request for the default strategy. */
     public SourceChangeRequest(
             @Nullable String from, String message, boolean release, boolean retry, List<DesiredFile> files) {
-        this(from, message, release, retry, files, null);
+        this(from, message, release, retry, files, null, null);
     }
 
     public SourceChangeRequest {

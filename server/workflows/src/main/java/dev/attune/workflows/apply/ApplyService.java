@@ -15,6 +15,7 @@ import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.ManagedPath;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceStopRequest;
 import dev.attune.api.apply.SourceStopResponse;
@@ -28,8 +29,6 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
@@ -313,15 +312,17 @@ public final class ApplyService {
         return submitted;
     }
 
-    /** A file is planned without the values of its running rollout, so a queued rollout of it would revert them. An earlier CLI does not wait itself. */
+    /**
+     * A file is planned without the values of its running rollout, so a queued rollout of it would revert them. A caller that starts the rollout
+     * itself must therefore say that it will not queue it.
+     */
     private static void requireNotQueued(SourceChangeRequest request, FilePreparer preparer, List<PreparedFile> files) {
-        String ifBusy = request.rollout() == null ? null : request.rollout().taken();
-        if (ifBusy == null || ifBusy.equals("refuse")) return;
+        if ((request.release() && request.rollout() == null) || Boolean.TRUE.equals(request.besideRollouts())) return;
         for (PreparedFile each : files)
-            if (!preparer.describeRollouts(each.file()).stream().allMatch(rollout -> rollout.obsolete()))
-                throw new AttuneException(
-                        ErrorCode.FAILED_PRECONDITION,
-                        each.file() + " is in a rollout (expected: wait until it has ended, or upgrade the CLI)");
+            for (SourceRollout rollout : preparer.describeRollouts(each.file()))
+                if (!rollout.obsolete())
+                    throw FileRequests.invalid(each.file() + " is in rollout " + rollout.number()
+                            + " (expected: wait until it has ended)");
     }
 
     /** Ends the rollouts without which these files were planned. An earlier version of the CLI does not stop them itself. */

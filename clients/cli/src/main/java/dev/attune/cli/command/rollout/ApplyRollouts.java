@@ -1,6 +1,5 @@
 package dev.attune.cli.command.rollout;
 
-import dev.attune.api.ApiValues;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.rollouts.RolloutInfo;
@@ -51,9 +50,7 @@ public final class ApplyRollouts {
             ApplyPlan plan = planning.plan();
             Optional<SourceRollout> running = plan.changes().stream()
                     .filter(this::waitsForItsTurn)
-                    .flatMap(step -> step.files().stream())
-                    .flatMap(file -> ApiValues.orEmpty(file.drift().rollouts()).stream())
-                    .filter(each -> !each.obsolete())
+                    .flatMap(step -> step.findRunning().stream())
                     .findFirst();
             if (running.isEmpty() || !plan.problems().isEmpty()) return plan;
             context.terminal()

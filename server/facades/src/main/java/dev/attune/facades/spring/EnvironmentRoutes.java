@@ -27,6 +27,7 @@ import dev.attune.services.memory.NodeLimits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -94,12 +95,15 @@ final class EnvironmentRoutes implements Routes {
     }
 
     private CompletableFuture<PropertySources.Found> read(
-            Request request, String application, String profiles, String label) {
+            Request request, String names, String profiles, String label) {
         long revision = PAST.matcher(label).matches() ? Long.parseLong(label.substring(1)) : 0;
         if (revision == 0 && !CURRENT.contains(label))
             throw noSuchLabel(label, "expected: main, master, none, or r and a revision");
-        InstanceSpec instance = ClientIdentity.of(request).toInstance("spring-config", environment, application);
-        return sources.of(request.principal(), instance, profiles, revision)
+        ClientIdentity client = ClientIdentity.of(request);
+        List<InstanceSpec> identities = PropertySources.listApplications(names).stream()
+                .map(each -> client.toInstance("spring-config", environment, each))
+                .toList();
+        return sources.of(request.principal(), identities, profiles, revision)
                 .exceptionally(failure -> {
                     if (Problems.unwrap(failure) instanceof AttuneException known
                             && (known.code() == ErrorCode.COMPACTED || known.code() == ErrorCode.FUTURE_REVISION))
@@ -107,9 +111,11 @@ final class EnvironmentRoutes implements Routes {
                     throw new CompletionException(Problems.unwrap(failure));
                 })
                 .thenApply(found -> {
-                    list(request, instance, found.own());
-                    if (!found.shared().files().isEmpty())
-                        list(request, PropertySources.as(PropertySources.SHARED, instance), found.shared());
+                    for (InstanceSpec each : identities) {
+                        ConfigUpdate update =
+                                Objects.requireNonNull(found.applications().get(each.application()));
+                        if (each.equals(identities.get(0)) || !update.files().isEmpty()) list(request, each, update);
+                    }
                     return found;
                 });
     }
@@ -137,8 +143,7 @@ final class EnvironmentRoutes implements Routes {
             CompletableFuture<PropertySources.Found> read,
             List<String> form,
             Function<PropertySources.Found, Reply> build) {
-        return read.thenApply(
-                found -> replies.get(form, List.of(found.own(), found.shared()), () -> build.apply(found)));
+        return read.thenApply(found -> replies.get(form, found.updates(), () -> build.apply(found)));
     }
 
     private static AttuneException noSuchLabel(String label, String why) {
@@ -197,7 +202,7 @@ final class EnvironmentRoutes implements Routes {
         List<String> form = List.of("text", request.path("name"), profiles, path, Boolean.toString(resolved));
         return shared(read(request, request.path("name"), profiles, label), form, found -> {
             int dot = path.lastIndexOf('.') <= path.lastIndexOf('/') ? path.length() : path.lastIndexOf('.');
-            List<ConfigUpdate> applications = List.of(found.own(), found.shared());
+            List<ConfigUpdate> applications = found.updates();
             for (String ending : PropertySources.listEndings(found.profiles()))
                 for (ConfigUpdate files : applications)
                     for (FileContent each : files.files())

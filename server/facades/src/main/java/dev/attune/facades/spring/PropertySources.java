@@ -18,6 +18,7 @@ import dev.attune.model.config.PackedKeys;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +44,7 @@ final class PropertySources {
     private static final Pattern CIPHER = Pattern.compile("\\{cipher}" + EncryptionRoutes.SELECTORS + "(?=\\{sealed:)");
 
     private static final long KEY_BYTES = 180;
+    private static final int APPLICATIONS_MAX = 16;
 
     private final FollowedFiles followed;
     private final BooleanSupplier verbatimBooleans;
@@ -57,40 +59,50 @@ final class PropertySources {
     record Source(String name, Map<String, String> keys) {}
 
     /**
-     * The files that were read for an application.
+     * The files that were read for a client.
      *
-     * @param own all of its own files
-     * @param shared all files of the shared application
+     * @param applications the files by application, in order of precedence. The shared application is last
      */
-    record Found(long revision, String application, Set<String> profiles, ConfigUpdate own, ConfigUpdate shared) {}
+    record Found(Set<String> profiles, Map<String, ConfigUpdate> applications) {
+        List<ConfigUpdate> updates() {
+            return List.copyOf(applications.values());
+        }
+
+        long revision() {
+            return updates().stream().mapToLong(ConfigUpdate::revision).max().orElseThrow();
+        }
+    }
+
+    /** Returns the applications of a request, in order of precedence: the last name first, and the shared application last. */
+    static List<String> listApplications(String names) {
+        List<String> all = new ArrayList<>(List.of(SHARED));
+        for (String each : names.split(",", -1)) if (!all.contains(each.strip())) all.add(0, each.strip());
+        if (all.size() > APPLICATIONS_MAX + 1)
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT, "name: too many applications (expected: <= " + APPLICATIONS_MAX + ")");
+        return all;
+    }
 
     /**
+     * @param instances the client as an instance of each application
      * @param profiles the active profiles, separated by commas
      * @param revision a past revision; 0 for the current state
      */
-    CompletableFuture<Found> of(Principal caller, InstanceSpec instance, String profiles, long revision) {
-        CompletableFuture<ConfigUpdate> own = files(caller, instance, revision);
-        CompletableFuture<ConfigUpdate> shared = instance.application().equals(SHARED)
-                ? CompletableFuture.completedFuture(FollowedFiles.NO_FILES)
-                : files(caller, as(SHARED, instance), revision);
+    CompletableFuture<Found> of(Principal caller, List<InstanceSpec> instances, String profiles, long revision) {
         Set<String> active = Arrays.stream(profiles.split(",", -1))
                 .map(String::strip)
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         // A refusal of the application's own files does not wait for the shared ones.
-        return own.thenCompose(mine -> shared.thenApply(everybodys -> new Found(
-                Math.max(mine.revision(), everybodys.revision()), instance.application(), active, mine, everybodys)));
-    }
-
-    static InstanceSpec as(String application, InstanceSpec instance) {
-        return new InstanceSpec(
-                instance.id(),
-                instance.environment(),
-                application,
-                instance.cluster(),
-                instance.dataCentre(),
-                instance.ip(),
-                instance.labels());
+        CompletableFuture<Map<String, ConfigUpdate>> all = CompletableFuture.completedFuture(new LinkedHashMap<>());
+        for (InstanceSpec each : instances) {
+            CompletableFuture<ConfigUpdate> next = files(caller, each, revision);
+            all = all.thenCompose(found -> next.thenApply(update -> {
+                found.put(each.application(), update);
+                return found;
+            }));
+        }
+        return all.thenApply(found -> new Found(active, found));
     }
 
     /** Returns what follows a file's base name for these profiles, in order of precedence. */
@@ -106,40 +118,47 @@ final class PropertySources {
         Set<String> active = found.profiles;
         List<Source> sources = new ArrayList<>();
         DerivedMemoryLimit limit = ExpansionLimit.forStoredFiles(NodeLimits.parsing());
-        List<Map<String, FileContent>> applications = List.of(
-                Maps.uniqueIndex(found.own.files(), FileContent::file),
-                Maps.uniqueIndex(found.shared.files(), FileContent::file));
         for (String ending : listEndings(active))
-            for (Map<String, FileContent> files : applications)
-                for (String name : new LinkedHashSet<>(List.of(found.application, SHARED)))
-                    for (String suffix : SUFFIXES) {
-                        FileContent file = files.get(name + ending + suffix);
-                        if (file != null)
-                            documents(file, active, escaped, source -> {
-                                limit.count(KEY_BYTES * source.keys.size());
-                                limit.countText(PackedKeys.countCharacters(source.keys));
-                                sources.add(source);
-                            });
-                    }
+            for (FileLayer layer : listLayers(found, ending))
+                documents(layer, active, escaped, source -> {
+                    limit.count(KEY_BYTES * source.keys.size());
+                    limit.countText(PackedKeys.countCharacters(source.keys));
+                    sources.add(source);
+                });
         return sources;
     }
 
+    /** Returns the files with this ending and their imports, in order of precedence. */
+    private static List<FileLayer> listLayers(Found found, String ending) {
+        List<FileLayer> layers = new ArrayList<>();
+        for (ConfigUpdate update : found.updates()) {
+            Map<String, FileContent> files = Maps.uniqueIndex(update.files(), FileContent::file);
+            for (String name : found.applications.keySet())
+                for (String suffix : SUFFIXES) {
+                    FileContent file = files.get(name + ending + suffix);
+                    if (file != null) layers.addAll(file.layers());
+                }
+        }
+        // A shared file that one application imports must not override the next application.
+        if (found.applications.size() > 2)
+            layers.sort(Comparator.comparing(each -> each.file().application().equals(SHARED)));
+        return layers;
+    }
+
     /**
-     * Adds the documents of a file and of its imports that apply to these profiles. Later documents take precedence.
+     * Adds the documents of a file that apply to these profiles. Later documents take precedence.
      */
-    private void documents(FileContent file, Set<String> active, boolean escaped, Consumer<Source> sources) {
-        for (FileLayer layer : file.layers()) {
-            Document document = Document.of(layer, NodeLimits.parsing());
-            List<Part> documents =
-                    verbatimBooleans.getAsBoolean() ? document.documents() : document.normalizeBooleans();
-            for (int i = documents.size() - 1; i >= 0; i--) {
-                if (!document.documents().get(i).isFor(active)) continue;
-                Map<String, String> keys = new LinkedHashMap<>();
-                documents.get(i).keys().forEach((key, value) -> keys.put(key, filled(layer, value, escaped)));
-                keys.keySet().removeIf(key -> key.startsWith("attune.import"));
-                String place = documents.size() == 1 ? "" : " (document #" + i + ")";
-                sources.accept(new Source("attune:" + layer.file() + place, keys));
-            }
+    private void documents(FileLayer layer, Set<String> active, boolean escaped, Consumer<Source> sources) {
+
+        Document document = Document.of(layer, NodeLimits.parsing());
+        List<Part> documents = verbatimBooleans.getAsBoolean() ? document.documents() : document.normalizeBooleans();
+        for (int i = documents.size() - 1; i >= 0; i--) {
+            if (!document.documents().get(i).isFor(active)) continue;
+            Map<String, String> keys = new LinkedHashMap<>();
+            documents.get(i).keys().forEach((key, value) -> keys.put(key, filled(layer, value, escaped)));
+            keys.keySet().removeIf(key -> key.startsWith("attune.import"));
+            String place = documents.size() == 1 ? "" : " (document #" + i + ")";
+            sources.accept(new Source("attune:" + layer.file() + place, keys));
         }
     }
 

@@ -171,4 +171,15 @@ final class SpringConfigTest {
         assertThat(get("/nested/default/main/site.conf?resolvePlaceholders=false", "Accept", "*/*"))
                 .startsWith("200");
     }
+
+    @Test
+    void severalNames_letTheLastWin() throws Exception {
+        server.release("till", "application.properties", "a=till\nb=till");
+        server.release("till", "application-eu.properties", "c=till");
+        server.release("kafka", "application.properties", "b=kafka\nc=kafka");
+
+        assertThat(get("/till,kafka-eu.properties", "Accept", "*/*")).contains("a: till", "b: kafka", "c: till");
+        assertThat(get("/kafka,till-eu.properties", "Accept", "*/*")).contains("b: till");
+        assertThat(get("/till,/eu", "Accept", "*/*")).startsWith("400");
+    }
 }

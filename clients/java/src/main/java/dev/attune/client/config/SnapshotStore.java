@@ -7,6 +7,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
@@ -91,6 +92,7 @@ final class SnapshotStore {
         this.files = List.copyOf(files);
         Map<String, String> labels = new TreeMap<>(instance.labels());
         labels.remove(VERSION);
+        labels.remove(ProfileFiles.LABEL);
         this.anyLabels = place() + hash(String.join("\n", files) + "\n\n" + instance.dataCentre(), 4) + "~";
         this.name = anyLabels + hash(labels.toString(), 4);
         // Each instance votes for itself, also when several share a directory.

@@ -4,6 +4,7 @@ import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.model.text.UrlCredentials;
 import java.util.Map;
 import org.apache.commons.logging.Log;
@@ -64,7 +65,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                     + resource.connection().properties().environment() + ", so " + resource
                     + " imports nothing. Check spring.application.name and attune.environment.");
         Map<String, String> others =
-                ImportSelection.onlyWithProfile(config.snapshot().files().keySet());
+                ProfileFiles.onlyWithProfile(config.snapshot().files().keySet());
         // This is inferred from the file names, which may surprise: order-limits.yaml next to order.yaml.
         if (selection.file() == null && !others.isEmpty())
             log.info("files of " + selection.application() + " that are read only when a profile is active: " + others);

@@ -67,13 +67,11 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
         AttuneConnection open = connection;
         if (open == null) {
             AttuneProperties properties = AttuneProperties.bind(binder);
-            String version =
-                    binder.bind("spring.application.version", String.class).orElse("");
             open = new AttuneConnection(
                     properties,
                     binder.bindOrCreate("attune.signals", AttuneSignalProperties.class),
                     binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
-                    version,
+                    InstanceIdentity.readLabels(binder),
                     binder.bind("attune.observer", Boolean.class).orElse(false));
         }
         open.name(binder.bind("spring.application.name", String.class).orElse(""));

@@ -46,7 +46,7 @@ public final class AttuneConnection implements AutoCloseable {
     private final AttuneProperties properties;
     private final AttuneSignalProperties signalProperties;
     private final AttuneRestartProperties restartProperties;
-    private final String version;
+    private final Map<String, String> defaultLabels;
     private final boolean observer;
     private final Map<String, Subscription> subscriptions = new ConcurrentSkipListMap<>();
     // The snapshot that the calling thread is validating, if any. It belongs to this connection, so it is not static.
@@ -78,19 +78,19 @@ public final class AttuneConnection implements AutoCloseable {
     /**
      * Creates the connection without opening it.
      *
-     * @param version the version of the application's code, which distinguishes instances; empty if unknown
+     * @param defaultLabels the labels that come from Spring's own settings
      * @param observer whether this process only follows the configuration, without a vote
      */
     AttuneConnection(
             AttuneProperties properties,
             AttuneSignalProperties signalProperties,
             AttuneRestartProperties restartProperties,
-            String version,
+            Map<String, String> defaultLabels,
             boolean observer) {
         this.observer = observer;
         this.restartProperties = restartProperties;
         this.signalProperties = signalProperties;
-        this.version = version;
+        this.defaultLabels = defaultLabels;
         this.properties = properties;
         this.application = properties.application() == null ? "" : properties.application();
     }
@@ -220,8 +220,9 @@ public final class AttuneConnection implements AutoCloseable {
     }
 
     private InstanceSpec identify(String name) {
-        if (!isRestartable()) return InstanceIdentity.of(properties, name, version, InstanceIdentity::defaultId);
-        return InstanceIdentity.of(properties, name, version, this::reserveId).restartable();
+        if (!isRestartable()) return InstanceIdentity.of(properties, name, defaultLabels, InstanceIdentity::defaultId);
+        return InstanceIdentity.of(properties, name, defaultLabels, this::reserveId)
+                .restartable();
     }
 
     /** A rollout recognizes a restarted instance by its id, so the id must not contain the process id. */

@@ -1,13 +1,20 @@
 package dev.attune.spring.source;
 
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.ProfileFiles;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Builds the identity that this process reports to the server. */
 final class InstanceIdentity {
@@ -16,9 +23,32 @@ final class InstanceIdentity {
 
     private InstanceIdentity() {}
 
-    /** @param version the version of the application's code; empty if unknown */
+    /** Returns the labels that Spring's own settings give the instance. The profiles are those that are known before the import. */
+    static Map<String, String> readLabels(Binder binder) {
+        Set<String> profiles = new LinkedHashSet<>();
+        addProfiles(binder, "include", profiles);
+        addProfiles(binder, "active", profiles);
+        Map<String, String> labels = new TreeMap<>();
+        labels.put(
+                VERSION, binder.bind("spring.application.version", String.class).orElse(""));
+        String joined = String.join(" ", profiles);
+        if (joined.length() <= InstanceSpec.LABEL_LENGTH_MAX) labels.put(ProfileFiles.LABEL, joined);
+        labels.values().removeIf(String::isEmpty);
+        return labels;
+    }
+
+    private static void addProfiles(Binder binder, String setting, Set<String> profiles) {
+        ConfigurationPropertyName name = ConfigurationPropertyName.adapt("spring.profiles." + setting, '.');
+        for (String each : binder.bind(name, Bindable.listOf(String.class)).orElse(List.of()))
+            if (!each.isBlank() && profiles.add(each)) addProfiles(binder, "group." + each, profiles);
+    }
+
+    /** @param defaultLabels the result of {@link #readLabels} */
     static InstanceSpec of(
-            AttuneProperties properties, String application, String version, Supplier<String> defaultId) {
+            AttuneProperties properties,
+            String application,
+            Map<String, String> defaultLabels,
+            Supplier<String> defaultId) {
         AttuneProperties.Instance instance = properties.instance();
         String id = instance.id() == null ? defaultId.get() : instance.id();
         for (String setting : List.of(String.valueOf(properties.environment()), application, instance.cluster()))
@@ -28,7 +58,7 @@ final class InstanceIdentity {
                         "Set that key on the command line, in an environment variable, or in the file that has"
                                 + " spring.config.import.");
         SortedMap<String, String> labels = new TreeMap<>(instance.labels());
-        if (!version.isEmpty()) labels.putIfAbsent(VERSION, version);
+        defaultLabels.forEach(labels::putIfAbsent);
         try {
             return new InstanceSpec(
                     id,

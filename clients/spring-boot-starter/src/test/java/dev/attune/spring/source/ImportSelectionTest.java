@@ -2,6 +2,7 @@ package dev.attune.spring.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.config.ProfileFiles;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ final class ImportSelectionTest {
         assertThat(ALL.of(files)).containsExactly("db.yaml", "feature-flags.yaml");
         assertThat(ALL.forProfile("blue").of(files)).containsExactly("db-blue.yaml");
         assertThat(ALL.forProfile("prod-eu").of(files)).containsExactly("db-prod-eu.yaml");
-        assertThat(ImportSelection.onlyWithProfile(files))
+        assertThat(ProfileFiles.onlyWithProfile(files))
                 .isEqualTo(Map.of("db-blue.yaml", "blue", "db-prod-eu.yaml", "prod-eu"));
     }
 

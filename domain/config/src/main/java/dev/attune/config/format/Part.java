@@ -70,8 +70,13 @@ public record Part(Map<String, String> keys, int start, int end) {
      * Returns whether this document applies to an application without profiles; false if the condition is malformed.
      */
     public boolean isForAll() {
+        return isActive(Set.of());
+    }
+
+    /** Works like {@link #isFor}, but returns false if the condition is malformed. */
+    public boolean isActive(Set<String> profiles) {
         try {
-            return isFor(Set.of());
+            return isFor(profiles);
         } catch (IllegalArgumentException e) {
             return false;
         }

@@ -16,6 +16,7 @@ import dev.attune.http.memory.MappedList;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.TunedKey;
@@ -55,7 +56,7 @@ public final class EffectiveRoutes implements Routes {
                 .heavy()
                 .needs(Verb.READ)
                 .returns(200, EffectiveResponse.class)
-                .headers(ApiHeader.REVISION, ApiHeader.ETAG)
+                .headers(ApiHeader.REVISION, ApiHeader.ETAG, ApiHeader.WARNING)
                 .summary("What an instance with these coordinates and labels gets, and the layer of each key."));
     }
 
@@ -80,8 +81,20 @@ public final class EffectiveRoutes implements Routes {
                             render ? TemplatePreviews.render(found, instance) : null);
                     return Reply.json(200, response)
                             .revision(found.revision())
+                            .warning(render ? Optional.empty() : warnOfProfiles(instance, found))
                             .header(ApiHeader.ETAG.fieldName(), toEntityTag(response));
                 }));
+    }
+
+    private static Optional<String> warnOfProfiles(InstanceSpec instance, EffectiveFiles found) {
+        boolean skips = !instance.labels().containsKey(ProfileFiles.LABEL)
+                && found.files().stream()
+                        .flatMap(file -> file.layers().stream())
+                        .anyMatch(ProfileView::mayHaveProfiles);
+        return skips
+                ? Optional.of(
+                        "No Spring profile is known, so documents for profiles are not shown. Name the active ones with --profile.")
+                : Optional.empty();
     }
 
     private void recordReads(Principal caller, InstanceSpec instance, EffectiveFiles found) {

@@ -16,6 +16,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Placeholders;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditTrail.Criteria;
@@ -265,28 +266,41 @@ public final class SharedSubscriptions implements SubscriptionService {
         List<EffectiveFiles.EffectiveFile> files = new ArrayList<>();
         Map<Coordinate, String> layerNames = new HashMap<>();
         List<SecretRead> revealed = new ArrayList<>();
+        String label = instance.labels().get(ProfileFiles.LABEL);
+        ProfileView profiles = label == null
+                ? null
+                : new ProfileView(
+                        label,
+                        state.names().stream()
+                                .filter(name -> contents.of(name)
+                                        .filter(each -> rights.allows(Verb.READ, locate(instance, each)))
+                                        .isPresent())
+                                .toList(),
+                        contents);
         for (String name : state.names()) {
             FileContent content = contents.of(name).orElse(null);
             if (content == null) continue;
-            Coordinate file =
-                    new Coordinate(instance.environment(), instance.application(), content.cluster(), content.file());
+            Coordinate file = locate(instance, content);
             if (!rights.allows(Verb.READ, file)) continue;
             List<EffectiveFiles.Value> keys = new ArrayList<>();
             Optional<EffectiveKeys> merged = contents.effective(content.file());
-            merged.ifPresent(all -> all.values().forEach((key, value) -> {
-                Placeholders.Resolved resolved = contents.resolve(value.text());
-                keys.add(new EffectiveFiles.Value(
-                        key,
-                        secrets.reveal(file, resolved.text(), rights),
-                        rights.allows(Verb.READ, value.layer().file())
-                                ? value.layer().file()
-                                : null,
-                        layerNames.computeIfAbsent(
-                                value.layer().file(),
-                                source -> source + "@" + value.layer().release()),
-                        resolved.unresolved().isEmpty() ? Set.of() : new TreeSet<>(resolved.unresolved()),
-                        Secrets.isMasked(file, resolved.text(), rights)));
-            }));
+            if (profiles != null) content = profiles.narrow(content);
+            merged.map(all -> profiles == null ? all.values() : profiles.listValues(name))
+                    .ifPresent(all -> all.forEach((key, value) -> {
+                        Placeholders.Resolved resolved =
+                                profiles == null ? contents.resolve(value.text()) : profiles.resolve(value.text());
+                        keys.add(new EffectiveFiles.Value(
+                                key,
+                                secrets.reveal(file, resolved.text(), rights),
+                                rights.allows(Verb.READ, value.layer().file())
+                                        ? value.layer().file()
+                                        : null,
+                                layerNames.computeIfAbsent(
+                                        value.layer().file(),
+                                        source -> source + "@" + value.layer().release()),
+                                resolved.unresolved().isEmpty() ? Set.of() : new TreeSet<>(resolved.unresolved()),
+                                Secrets.isMasked(file, resolved.text(), rights)));
+                    }));
             Map<String, String> values = content.keys();
             List<String> secret = values == null ? List.of() : Secrets.findReadableKeys(file, values, rights);
             if (!secret.isEmpty()) revealed.add(new SecretRead(file, content.release(), secret));
@@ -296,6 +310,10 @@ public final class SharedSubscriptions implements SubscriptionService {
         }
         secretReads.recordIfEnabled(caller, revealed);
         return new EffectiveFiles(read.revision(), files);
+    }
+
+    private static Coordinate locate(InstanceSpec instance, FileContent content) {
+        return new Coordinate(instance.environment(), instance.application(), content.cluster(), content.file());
     }
 
     /** Returns the number of watched applications. */

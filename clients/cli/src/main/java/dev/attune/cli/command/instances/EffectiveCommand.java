@@ -9,12 +9,15 @@ import dev.attune.api.instances.InstanceStatus;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.ProfileFiles;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +60,13 @@ public final class EffectiveCommand extends BaseCommand {
     Map<String, String> labels = new LinkedHashMap<>();
 
     @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The active Spring profiles. Shows only the values that take precedence with them.")
+    List<String> profiles = new ArrayList<>();
+
+    @Option(
             names = "--render",
             paramLabel = "FILE",
             description = "Print the result of a template instead, as the agent of the instance would write it.")
@@ -70,6 +80,7 @@ public final class EffectiveCommand extends BaseCommand {
         String[] parts = address.split("/", -1);
         if (parts.length != 2) throw new IllegalArgumentException("application: " + address + " (expected: env/app)");
         if (instance != null) adoptIdentity(ApiPath.application(parts[0], parts[1]), instance);
+        if (!profiles.isEmpty()) labels.put(ProfileFiles.LABEL, String.join(" ", profiles));
         StringJoiner pairs = new StringJoiner(",");
         labels.forEach((key, value) -> pairs.add(key + "=" + value));
         var response = context.client()
@@ -103,6 +114,7 @@ public final class EffectiveCommand extends BaseCommand {
         EffectiveResponse answer = response.body();
         if (answer.files().isEmpty())
             context.terminal().say("attune: " + address + " has no files; 'attune list' shows what exists");
+        if (profiles.isEmpty() && labels.containsKey(ProfileFiles.LABEL)) describeProfiles(answer);
         Set<String> open = new TreeSet<>();
         for (var file : answer.files())
             for (var key : file.keys()) orEmpty(key.unresolved()).forEach(name -> open.add("${" + name + "}"));
@@ -110,6 +122,15 @@ public final class EffectiveCommand extends BaseCommand {
             context.terminal()
                     .say("attune: no file defines " + String.join(", ", open) + ". The application must define it.");
         return 0;
+    }
+
+    private void describeProfiles(EffectiveResponse response) {
+        context.terminal().say("Spring profiles: " + SafeText.line(labels.getOrDefault(ProfileFiles.LABEL, "")));
+        // The starter reports its profiles when it connects, before it has read these files.
+        if (response.files().stream().flatMap(file -> file.keys().stream()).anyMatch(each -> each.key()
+                .startsWith("spring.profiles.")))
+            context.terminal()
+                    .say("warning: these files may activate other profiles. Name all active ones with --profile.");
     }
 
     /** Fills the options that were not given from the connected instance. */

@@ -1,0 +1,76 @@
+package dev.attune.model.config;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Decides by their names which files of an application belong to a Spring profile. */
+public final class ProfileFiles {
+    /** The label by which an instance reports its active profiles, separated by spaces. */
+    public static final String LABEL = "attune.profiles";
+
+    private static final String BASE = "application";
+
+    // Highest precedence first, as in Spring Boot's own config locations.
+    private static final List<String> ENDINGS = List.of("properties", "xml", "yml", "yaml");
+
+    private static final Comparator<String> STRONGEST_FIRST = Comparator.comparing(ProfileFiles::stem)
+            .thenComparing(ProfileFiles::rank)
+            .thenComparing(Comparator.naturalOrder());
+
+    private ProfileFiles() {}
+
+    /** Returns the files of a profile, highest precedence first. Null selects the files that all profiles read. */
+    public static List<String> select(Collection<String> files, @Nullable String profile) {
+        Set<String> stems = files.stream().map(ProfileFiles::stem).collect(Collectors.toCollection(TreeSet::new));
+        return files.stream()
+                .filter(each -> {
+                    String meant = profileOf(stem(each), stems);
+                    return profile == null ? meant.isEmpty() : meant.equals(profile);
+                })
+                .sorted(STRONGEST_FIRST)
+                .toList();
+    }
+
+    /** Returns the profile-specific files that are not named {@code application-…}, each with its profile. */
+    public static SortedMap<String, String> onlyWithProfile(Collection<String> files) {
+        Set<String> stems = files.stream().map(ProfileFiles::stem).collect(Collectors.toCollection(TreeSet::new));
+        SortedMap<String, String> all = new TreeMap<>();
+        for (String each : files) {
+            String profile = profileOf(stem(each), stems);
+            if (!profile.isEmpty() && !each.startsWith(BASE + "-")) all.put(each, profile);
+        }
+        return all;
+    }
+
+    /**
+     * Returns the profile of a file, or an empty string if all profiles read it. {@code db-blue.yaml} belongs to
+     * {@code blue} if there is a {@code db.yaml}, or an {@code application-blue.yaml} that shows that {@code blue} is a
+     * profile. On its own, {@code feature-flags.yaml} is read by all profiles.
+     */
+    private static String profileOf(String stem, Set<String> stems) {
+        for (int dash = stem.indexOf('-'); dash > 0; dash = stem.indexOf('-', dash + 1)) {
+            String plain = stem.substring(0, dash);
+            String rest = stem.substring(dash + 1);
+            if (rest.isEmpty()) return "";
+            if (plain.equals(BASE) || stems.contains(plain) || stems.contains(BASE + "-" + rest)) return rest;
+        }
+        return "";
+    }
+
+    private static String stem(String name) {
+        int dot = name.lastIndexOf('.');
+        return dot < 0 ? name : name.substring(0, dot);
+    }
+
+    private static int rank(String name) {
+        int at = ENDINGS.indexOf(name.substring(name.lastIndexOf('.') + 1));
+        return at < 0 ? ENDINGS.size() : at;
+    }
+}

@@ -82,11 +82,7 @@ public final class NamedSecrets {
                             "has no value on the server",
                             "attune set " + address + " " + key + (scope.isEmpty() ? "" : " --profile " + scope)
                                     + " --secret -f -");
-                if (!listSiblings(values, key).equals(listSiblings(profile.getValue(), key)))
-                    throw refuse(
-                            key,
-                            "is in a list element that has changed or moved",
-                            "the secret in a key outside the list, and a placeholder that refers to it");
+                requireSameElement(key, values, profile.getValue());
                 String secret = SecretMarks.isSecret(value) ? value : MARK + value;
                 // An alias in YAML changes with its anchor.
                 result = KeyEdits.apply(
@@ -98,14 +94,25 @@ public final class NamedSecrets {
         return result.bytes();
     }
 
+    /** Fails if a key is in a list, and its position may now belong to another element. */
+    static void requireSameElement(String key, Map<String, String> stored, Map<String, String> given) {
+        if (!listSiblings(stored, key).equals(listSiblings(given, key)))
+            throw refuse(
+                    key,
+                    "is in a list element that has changed or moved",
+                    "the secret in a key outside the list, and a placeholder that refers to it");
+    }
+
     /** Returns the plaintext values of the list element that a key is in; none outside a list. */
     private static Map<String, String> listSiblings(Map<String, String> values, String key) {
         String element = key.substring(0, key.lastIndexOf(']') + 1);
         Map<String, String> siblings = new LinkedHashMap<>();
         if (element.isEmpty()) return siblings;
         values.forEach((name, value) -> {
-            if (name.startsWith(element) && !name.equals(key) && !SecretMarks.isSecret(value))
-                siblings.put(name, value);
+            if (name.startsWith(element)
+                    && !name.equals(key)
+                    && !ForeignCiphers.isForeign(value)
+                    && !SecretMarks.isSecret(value)) siblings.put(name, value);
         });
         return siblings;
     }

@@ -31,6 +31,7 @@ public final class SecretComparison {
             return isSecretAsAWhole(other) ? List.of() : List.of(secret.file());
         if (!haveKeys()) return new SecretLines(secret.text()).findPlaintext(new SecretLines(other.text()));
         return findKeys(value -> !value.isEmpty()
+                && !ForeignCiphers.isForeign(value)
                 && !SecretMarks.isSecret(value)
                 && !LONE_PLACEHOLDER.matcher(value).matches());
     }

@@ -307,6 +307,8 @@ public final class ApplyService {
         for (PreparedFile each : prepared) {
             if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
             preparer.endProtection(each);
+            if (each.changesOnlyCiphers())
+                write(each.planOwnership(source, caller).stream().toList());
             declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
         }
         return submitted;
@@ -371,7 +373,9 @@ public final class ApplyService {
         Optional<KeyValue> found = store.one(ManagedFile.key(file), ReadLevel.STALE);
         ManagedFile stored = ManagedFile.decode(found.orElse(null));
         if (origin.isPresent())
-            return List.of(new ManagedFile(source.name(), origin.get(), stored.author(), stored.secrets()).put(file));
+            return List.of(
+                    new ManagedFile(source.name(), origin.get(), stored.author(), stored.secrets(), stored.ciphers())
+                            .put(file));
         return stored.source().equals(source.name()) ? List.of(Operation.Delete.of(ManagedFile.key(file))) : List.of();
     }
 

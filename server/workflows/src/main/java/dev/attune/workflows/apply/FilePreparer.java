@@ -240,7 +240,9 @@ final class FilePreparer {
 
     private Resolved resolve(DesiredFile desired, Stored stored, Format format, SecretMatcher matcher) {
         Coordinate file = stored.file;
-        Bytes given = decode(desired);
+        Bytes given = isOnlyValidated(desired)
+                ? decode(desired)
+                : matcher.replaceCiphers(format, decode(desired), stored.current);
         Bytes current = toText(stored.current);
         SecretTransfer transfer = new SecretTransfer(given, Map.of(), List.of());
         if (stored.hasFormat(format) && given.equals(current)) return new Resolved(given, null, transfer);

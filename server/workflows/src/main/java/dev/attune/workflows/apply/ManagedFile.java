@@ -1,5 +1,6 @@
 package dev.attune.workflows.apply;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -18,9 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param origin the file's path in the source
  * @param author who applied the file last
  * @param secrets the fingerprints of the ciphertexts whose plaintext that author supplied
+ * @param ciphers the fingerprints of the source's {@link ForeignCiphers}; null for none
  */
-record ManagedFile(String source, String origin, String author, List<String> secrets) {
-    static final ManagedFile NONE = new ManagedFile("", "", "", List.of());
+record ManagedFile(
+        String source,
+        String origin,
+        String author,
+        List<String> secrets,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> ciphers) {
+    static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null);
 
     private static final String FOLDER = "apply/file/";
     private static final int ORIGIN_LENGTH_MAX = 1_024;

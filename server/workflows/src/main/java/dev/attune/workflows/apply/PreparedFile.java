@@ -7,6 +7,7 @@ import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.edit.ForeignCiphers;
 import dev.attune.config.edit.NamedSecrets;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
@@ -17,12 +18,14 @@ import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,6 +86,22 @@ record PreparedFile(
                 source,
                 secrets,
                 effects);
+    }
+
+    /** Returns the write that lets a source manage the file; empty for a deletion. */
+    Optional<Operation> planOwnership(SourceRef owner, Principal author) {
+        return Optional.ofNullable(desired.origin()).map(origin -> new ManagedFile(
+                        owner.name(),
+                        origin,
+                        author.name(),
+                        secrets.findSupplied(content, current),
+                        secrets.ciphers().fingerprints())
+                .put(file));
+    }
+
+    /** Returns whether the source has changed nothing but ciphertexts that secrets replace. */
+    boolean changesOnlyCiphers() {
+        return state == DriftState.SAME && !secrets.ciphers().changed().isEmpty();
     }
 
     boolean needsRelease() {
@@ -168,6 +187,20 @@ record PreparedFile(
         return warning.orElse("");
     }
 
+    /** Returns what a reviewer must know, and the diff does not show. */
+    List<String> listWarnings() {
+        List<String> warnings = new ArrayList<>(effects.warnings);
+        ForeignCiphers ciphers = secrets.ciphers();
+        String command = "attune set " + file + " KEY --secret -f -";
+        if (needsRelease() && !ciphers.unset().isEmpty())
+            warnings.add("clients get the {cipher} value of " + String.join(", ", ciphers.unset())
+                    + " undecrypted, until you run: " + command);
+        if (!ciphers.changed().isEmpty())
+            warnings.add("the source has a new {cipher} value for " + String.join(", ", ciphers.changed())
+                    + ", but the secret in Attune stays. To change it, run: " + command);
+        return warnings;
+    }
+
     private Document parse(Bytes version) {
         return Document.stored(file.file(), settings.formatOf(file.file()), version, NodeLimits.parsing());
     }
@@ -188,10 +221,19 @@ record PreparedFile(
                     null,
                     null);
         String warning = ApiValues.emptyToNull(warnOfSecrets());
-        List<String> others = ApiValues.emptyToNull(effects.warnings);
+        List<String> others = ApiValues.emptyToNull(listWarnings());
         if (!withContents || !needsRelease() || settings.formatOf(file.file()) == Format.BINARY)
             return new FileDrift(
-                    desired.path(), state.name(), base, changesSettings(), source, null, null, warning, others, null);
+                    desired.path(),
+                    state.name(),
+                    base,
+                    changesSettings() || changesOnlyCiphers(),
+                    source,
+                    null,
+                    null,
+                    warning,
+                    others,
+                    null);
         String before = TextFile.shown(current);
         Set<String> unchanged = Set.copyOf(Secrets.tokens(before));
         String after = SecretSyntax.ENCRYPTED

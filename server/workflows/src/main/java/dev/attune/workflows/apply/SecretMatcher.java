@@ -1,13 +1,18 @@
 package dev.attune.workflows.apply;
 
 import dev.attune.access.Principal;
+import dev.attune.api.ApiValues;
+import dev.attune.config.edit.ForeignCiphers;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
+import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -31,12 +36,35 @@ final class SecretMatcher {
     private final Set<String> suppliedEarlier;
     private final Set<String> supplied = new HashSet<>();
     private final Set<String> rollingOut = new LinkedHashSet<>();
+    private final Set<String> knownCiphers;
+    private ForeignCiphers ciphers = ForeignCiphers.none(Bytes.EMPTY);
 
     SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed) {
         this.secrets = secrets;
         this.file = file;
         this.caller = caller;
+        this.knownCiphers = Set.copyOf(ApiValues.orEmpty(managed.ciphers()));
         this.suppliedEarlier = managed.author().equals(caller.name()) ? Set.copyOf(managed.secrets()) : Set.of();
+    }
+
+    /** Returns a source's content with the current secrets in place of another server's ciphertexts. */
+    Bytes replaceCiphers(Format format, Bytes given, Optional<StoredRelease> current) {
+        if (!format.hasKeys() || !ForeignCiphers.mayOccurIn(given)) return given;
+        ciphers = ForeignCiphers.replace(
+                Document.storedOrBinary(file.file(), format, given, NodeLimits.parsing()),
+                current.map(each -> Document.storedOrBinary(
+                                file.file(),
+                                each.formatOf(file.file()),
+                                each.release().text(),
+                                NodeLimits.parsing()))
+                        .orElse(null),
+                knownCiphers);
+        return ciphers.content();
+    }
+
+    /** Returns what {@link #replaceCiphers} has found. */
+    ForeignCiphers ciphers() {
+        return ciphers;
     }
 
     /** Records a ciphertext whose plaintext the caller supplied in this request, and returns it. */

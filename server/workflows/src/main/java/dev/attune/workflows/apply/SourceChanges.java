@@ -82,7 +82,7 @@ final class SourceChanges {
     /** Reviewers must see what the diff does not show. */
     private static String addWarnings(String message, List<PreparedFile> files) {
         String warnings = files.stream()
-                .flatMap(each -> each.effects().warnings().stream()
+                .flatMap(each -> each.listWarnings().stream()
                         .map(warning -> each.desired().path() + ": " + warning))
                 .collect(Collectors.joining("\n"));
         return warnings.isEmpty()
@@ -121,16 +121,7 @@ final class SourceChanges {
             List<PreparedFile> files,
             @Nullable StartRolloutRequest rollout) {
         List<Operation> records = new ArrayList<>();
-        for (PreparedFile each : files) {
-            String origin = each.desired().origin();
-            if (origin != null)
-                records.add(new ManagedFile(
-                                source.name(),
-                                origin,
-                                caller.name(),
-                                each.secrets().findSupplied(each.content(), each.current()))
-                        .put(each.file()));
-        }
+        files.forEach(each -> each.planOwnership(source, caller).ifPresent(records::add));
         List<ChangeService.Text> texts = files.stream()
                 .map(each -> new ChangeService.Text(
                         each.toEdit(), each.content(), each.secrets().supplied()))

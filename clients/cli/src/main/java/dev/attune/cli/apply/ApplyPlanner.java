@@ -141,13 +141,27 @@ public final class ApplyPlanner {
         return new ApplyPlan(
                 imported,
                 steps,
-                List.copyOf(problems),
+                problems.stream().map(this::addOrigin).toList(),
                 unchanged,
                 releasing,
                 remarks.stream().distinct().toList(),
                 new SourceUpdate(adopt, forget, state.changes()),
                 List.copyOf(rollouts.values()),
                 commit.newest());
+    }
+
+    /** Names the source's file if the import has renamed it. */
+    private FileProblem addOrigin(FileProblem problem) {
+        Coordinate file = toCoordinate(problem.path());
+        String origin = imported.origins().getOrDefault(file, file.file());
+        return origin.endsWith(file.file())
+                ? problem
+                : new FileProblem(problem.path(), "in " + origin + ": " + problem.problem(), problem.code());
+    }
+
+    private Coordinate toCoordinate(String path) {
+        String[] names = path.split("/", 3);
+        return new Coordinate(source.environment(), names[0], names[1], names[2]);
     }
 
     private void stop(List<SourceRollout> obsolete, @Nullable AppliedCommit commit) {
@@ -258,11 +272,8 @@ public final class ApplyPlanner {
                         source.compare(new DriftRequest(from, part)).files().iterator();
                 for (DesiredFile each : part) {
                     FileDrift drift = drifts.next();
-                    String[] names = each.path().split("/", 3);
                     compared.add(new PlannedFile(
-                            new Coordinate(source.environment(), names[0], names[1], names[2]),
-                            each.with(drift.base(), each.settings()),
-                            drift));
+                            toCoordinate(each.path()), each.with(drift.base(), each.settings()), drift));
                 }
                 progress.at(compared.size());
             }

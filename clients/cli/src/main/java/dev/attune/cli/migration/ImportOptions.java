@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param environment the target environment
  * @param part the environment or namespace to import from the source; null if it has only one
- * @param profiles the Spring profiles whose files are imported; empty for the one named like the environment
+ * @param profiles the Spring profiles whose files are imported, in addition to the one named like the environment
  * @param applications the names that are applications, although they look like a profile of another application
  * @param renames new names for applications, clusters and files of the source
  * @param excludes patterns of paths that are skipped
+ * @param onlyGivenProfiles whether {@code profiles} replaces the profile of the environment, as below compatibility level 5
  */
 public record ImportOptions(
         String environment,
@@ -23,7 +24,19 @@ public record ImportOptions(
         Set<String> profiles,
         Set<String> applications,
         Map<String, String> renames,
-        List<String> excludes) {
+        List<String> excludes,
+        boolean onlyGivenProfiles) {
+    /** Creates options for the newest compatibility level. */
+    public ImportOptions(
+            String environment,
+            @Nullable String part,
+            Set<String> profiles,
+            Set<String> applications,
+            Map<String, String> renames,
+            List<String> excludes) {
+        this(environment, part, profiles, applications, renames, excludes, false);
+    }
+
     public ImportOptions {
         profiles = Set.copyOf(profiles);
         applications = Set.copyOf(applications);
@@ -38,7 +51,7 @@ public record ImportOptions(
 
     /** Returns these options for a source that has only one environment or namespace. */
     public ImportOptions withoutPart() {
-        return new ImportOptions(environment, null, profiles, applications, renames, excludes);
+        return new ImportOptions(environment, null, profiles, applications, renames, excludes, onlyGivenProfiles);
     }
 
     boolean excludes(String path) {

@@ -10,7 +10,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,7 +19,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class SpringRepository implements SourceSystem.Reader {
     /** Highest precedence first, as in Spring. */
-    private static final List<String> SUFFIXES = List.of("properties", "yml", "yaml", "json");
+    static final List<String> SUFFIXES = List.of("properties", "yml", "yaml", "json");
 
     private static final Pattern PROPERTY_SOURCE = Pattern.compile("(?i).+\\.(properties|ya?ml)");
     private static final Pattern DOCUMENTATION =
@@ -78,7 +79,7 @@ final class SpringRepository implements SourceSystem.Reader {
         }
         Set<String> stems = new HashSet<>();
         items.forEach(each -> stems.add(each.stem));
-        Set<String> chosen = chooseProfiles(options, stems);
+        Set<String> chosen = chooseProfiles(options, stems, builder);
         var names = new SpringNames(stems, options.applications(), chosen);
         Set<String> own = ownFolders(items, names);
         Map<String, Map<String, List<Item>>> found = new TreeMap<>();
@@ -88,8 +89,8 @@ final class SpringRepository implements SourceSystem.Reader {
             if (!parts.profile().isEmpty() && !chosen.contains(parts.profile())) {
                 builder.skip(
                         each.path,
-                        "belongs to profile " + parts.profile() + " of " + parts.application()
-                                + " (import it with --profile " + parts.profile() + ")");
+                        "belongs to profile " + parts.profile() + " of " + parts.application() + " (import it with "
+                                + adviseProfile(options, chosen, parts.profile()) + ")");
                 continue;
             }
             if (parts.guessed())
@@ -108,14 +109,29 @@ final class SpringRepository implements SourceSystem.Reader {
                                 "JSON files such as " + path
                                         + " are imported as data. If one holds the keys of an application, name it with --application."));
         for (String path : resources) putResource(builder, path, own, source.text(path));
+        new SpringConfiguration(builder.build().files())
+                .listStarterDifferences(options)
+                .forEach(each -> builder.note(each.path() + ": " + each.problem()));
         return builder.build();
     }
 
     /** Without a profile named like the environment, its applications run with Spring's default profile. */
-    private static Set<String> chooseProfiles(ImportOptions options, Set<String> stems) {
-        if (!options.profiles().isEmpty()) return options.profiles();
-        boolean named = stems.stream().anyMatch(stem -> stem.endsWith("-" + options.environment()));
-        return Set.of(named ? options.environment() : "default");
+    private static Set<String> chooseProfiles(ImportOptions options, Set<String> stems, EnvironmentBuilder builder) {
+        Predicate<String> hasFiles = profile -> stems.stream().anyMatch(stem -> stem.endsWith("-" + profile));
+        String own = hasFiles.test(options.environment()) ? options.environment() : "default";
+        Set<String> chosen = new TreeSet<>(options.profiles());
+        if (chosen.isEmpty() || !options.onlyGivenProfiles()) chosen.add(own);
+        else if (!chosen.contains(own) && hasFiles.test(own))
+            builder.note("warning: profile " + own + " is left out unless you add --profile " + own
+                    + ". From compatibility level 5, it is always imported.");
+        return chosen;
+    }
+
+    /** Returns the options that import one more profile, and drop none. */
+    private static String adviseProfile(ImportOptions options, Set<String> chosen, String profile) {
+        return Stream.concat(options.onlyGivenProfiles() ? chosen.stream() : Stream.empty(), Stream.of(profile))
+                .map(each -> "--profile " + each)
+                .collect(Collectors.joining(" "));
     }
 
     private static boolean isJson(String path) {
@@ -237,7 +253,8 @@ final class SpringRepository implements SourceSystem.Reader {
                 if (files.containsKey(profile)) return;
                 String file = file(profile, "yml");
                 byte[] text = ImportLine.before(file, new byte[0], imports);
-                builder.put("(imports for " + application + ")", place(name, file), text);
+                // With this origin, it is not pruned while the source has the shared file.
+                builder.put(items.get(0).path, place(name, file), text);
             });
             builder.note(items.get(0).path + ": applies to every application, so it is public and "
                     + (found.isEmpty()
@@ -266,10 +283,6 @@ final class SpringRepository implements SourceSystem.Reader {
     }
 
     private static void put(EnvironmentBuilder builder, Item item, String application, String file, byte[] text) {
-        if (new String(text, StandardCharsets.UTF_8).contains("{cipher}"))
-            builder.note(
-                    item.path + ": has values that only the config server can decrypt ({cipher}…). Replace them with"
-                            + " {secret} and the plain text");
         if (hasLegacyProfiles(file, text))
             builder.note(
                     item.path + ": spring.profiles does not limit a document to a profile, so its keys apply to all."

@@ -38,7 +38,15 @@ public final class MirrorVerifier {
     private final Map<String, EffectiveResponse> effective = new HashMap<>();
 
     /** @param compared the number of the old server's responses */
-    public record Report(int compared, List<FileProblem> differences) {}
+    public record Report(int compared, List<FileProblem> differences) {
+        /** Returns one line for each difference, and a summary. */
+        public String describe() {
+            return differences.stream()
+                            .map(each -> each.path() + ": " + each.problem() + "\n")
+                            .collect(Collectors.joining())
+                    + "Compared " + compared + " responses. Differences: " + differences.size() + ".";
+        }
+    }
 
     /** A file as an instance of one application gets it. */
     private record Delivered(Coordinate file, EffectiveResponse.Entry entry) {}

@@ -4,6 +4,7 @@ import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
@@ -20,6 +21,9 @@ import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.command.support.WarningOption;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.cli.migration.SourceSystem;
+import dev.attune.cli.mirror.MirrorVerifier;
+import dev.attune.cli.mirror.SpringConfigServer;
+import dev.attune.cli.mirror.SpringVerifier;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.ForecastText;
 import dev.attune.config.settings.CompatibilityLevel;
@@ -168,6 +172,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         String environment = Names.require("environment", names[0]);
         try (ApplySource origin = open(environment, names.length == 2 ? names[1] : null)) {
             if (mirror.verify && origin instanceof MirrorSource server) return server.verify();
+            if (mirror.verify) return verifySpring(environment, origin);
             PruneRule pruneRule = prune ? origin.pruneRule() : PruneRule.NEVER;
             return poll.watch ? watch(environment, origin, pruneRule) : applyOnce(environment, origin, pruneRule);
         }
@@ -178,19 +183,37 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         Path path = context.workingDirectory().resolve(address);
         boolean remote = REMOTE.matcher(address).matches() && !Files.exists(path);
         boolean server = remote && (options.form == SourceSystem.NACOS || options.form == SourceSystem.APOLLO);
-        if (mirror.isGiven() && !server)
+        if (mirror.isGiven() && !server && !(mirror.verify && options.form == SourceSystem.SPRING))
             throw new IllegalArgumentException("--credential-file, --verify, --public-owner and --config-service need"
-                    + " the URL of a server, and --from nacos or --from apollo");
+                    + " the URL of a server, and --from nacos or --from apollo; or else --from spring --verify");
         if (git.isGiven() && (server || !remote))
             throw new IllegalArgumentException("--branch, --path and --clone need the URL of a Git repository"
                     + " (expected: https://, ssh://, file:// or USER@HOST:PATH)");
-        if (!remote) return new FolderSource(path, environment, application, options);
+        if (!remote) return new FolderSource(context, path, environment, application, options);
         if (application != null)
             throw new IllegalArgumentException(
                     "a URL needs a whole environment as the target (expected: " + environment + ")");
         return server
                 ? new MirrorSource(context, environment, address, mirror, options)
                 : new GitSource(context, environment, address, git, options, poll.selfHeal);
+    }
+
+    private int verifySpring(String environment, ApplySource origin) throws IOException, InterruptedException {
+        ApiClient client = context.client();
+        var verifier = new SpringVerifier(
+                client,
+                options.options(environment),
+                mirror.configService == null
+                        ? null
+                        : new SpringConfigServer(mirror.configService, mirror.readCredential(context)));
+        MirrorVerifier.Report report =
+                verifier.verify(origin.read().files(), ExportDownload.read(client, environment, ""));
+        context.answer(CliJson.tree(report), report::describe);
+        if (!verifier.listUnchecked().isEmpty())
+            context.terminal()
+                    .say("Secrets are compared only with --config-service. Not checked: "
+                            + String.join(", ", verifier.listUnchecked()));
+        return report.differences().isEmpty() ? 0 : DRIFT;
     }
 
     private int watch(String environment, ApplySource origin, PruneRule pruneRule)

@@ -2,6 +2,7 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
+import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportOptions;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceFiles;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param application the application whose files the folder holds; null if it holds a whole environment
  */
-record FolderSource(Path path, String environment, @Nullable String application, SourceOptions options)
+record FolderSource(
+        CommandContext context, Path path, String environment, @Nullable String application, SourceOptions options)
         implements ApplySource {
     @Override
     public String locate() throws IOException {
@@ -32,7 +34,7 @@ record FolderSource(Path path, String environment, @Nullable String application,
     }
 
     private ImportedEnvironment readFiles() throws IOException {
-        ImportOptions chosen = options.options(environment);
+        ImportOptions chosen = options.options(environment, context);
         if (application == null)
             return options.form == SourceSystem.ATTUNE
                     ? SourceSystem.readUnambiguous(chosen, SourceFiles.read(path))

@@ -17,6 +17,7 @@ import java.util.Optional;
 /** The newest commit of a Git branch. */
 final class GitSource implements ApplySource {
 
+    private final CommandContext context;
     private final String environment;
     private final String address;
     private final GitOptions git;
@@ -37,6 +38,7 @@ final class GitSource implements ApplySource {
         this.environment = environment;
         this.address = address;
         this.git = git;
+        this.context = context;
         this.options = options;
         this.selfHeal = selfHeal;
         this.branch = git.open(context, environment, address);
@@ -76,13 +78,15 @@ final class GitSource implements ApplySource {
     }
 
     private Commit fetch() throws IOException {
-        return branch.fetch().orElseThrow(() -> new IOException("the repository has no branch " + git.branch));
+        return branch.fetch()
+                .orElseThrow(() ->
+                        new IOException("the repository has no branch " + git.branch + " (expected: --branch NAME)"));
     }
 
     private ImportedEnvironment readFiles(Commit commit) throws IOException {
         SourceFiles files = SourceFiles.named(git.path.isEmpty() ? name(commit) : git.path + " of " + name(commit));
         branch.tree(commit).copy(git.prefix(), files);
-        return options.form.read(options.options(environment), files);
+        return options.form.read(options.options(environment, context), files);
     }
 
     private static String name(Commit commit) {

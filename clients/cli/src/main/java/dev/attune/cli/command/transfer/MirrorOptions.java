@@ -1,24 +1,28 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.InputReader;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for reading a running Nacos server or Apollo portal. Filled by picocli. */
+/** The options for reading a running Nacos server, Apollo portal or Spring Cloud Config server. Filled by picocli. */
 final class MirrorOptions {
     @Option(
             names = "--credential-file",
             paramLabel = "FILE",
-            description = "Nacos: the user name and password, separated by a colon. Apollo: a token of its"
+            description = "Nacos, Spring: the user name and password, separated by a colon. Apollo: a token of its"
                     + " management API.")
     @Nullable Path credential;
 
     @Option(
             names = "--verify",
-            description = "Nacos, Apollo: change nothing, and compare what each application gets from the two servers."
-                    + " Exits with code 10 if there are differences.")
+            description =
+                    "Nacos, Apollo, Spring: change nothing, and compare what each application gets from the two servers."
+                            + " Exits with code 10 if there are differences.")
     boolean verify;
 
     @Option(
@@ -31,10 +35,21 @@ final class MirrorOptions {
             names = "--config-service",
             paramLabel = "URL",
             description =
-                    "Apollo, with --verify: query this config service (default: derive its responses from the releases).")
+                    "Apollo, Spring: the config server that --verify queries (default: derive its responses from the source).")
     @Nullable String configService;
 
     boolean isGiven() {
         return credential != null || verify || !owners.isEmpty() || configService != null;
+    }
+
+    /** Returns the content of the credential file; empty if there is none. */
+    String readCredential(CommandContext context) throws IOException {
+        String secret = credential == null
+                ? ""
+                : InputReader.readCredential("--credential-file", credential.toString(), context);
+        if (secret.chars().anyMatch(Character::isISOControl))
+            throw new IllegalArgumentException(
+                    "--credential-file: several lines or control characters (expected: one line)");
+        return secret;
     }
 }

@@ -5,7 +5,6 @@ import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceSystem;
 import dev.attune.cli.mirror.ApolloPortal;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A running Nacos server or Apollo portal. In a loop, an invalid file does not stop the others. */
 final class MirrorSource implements ApplySource {
@@ -39,12 +37,7 @@ final class MirrorSource implements ApplySource {
     }
 
     private SourceServer connect(MirrorOptions mirror) throws IOException {
-        String secret = mirror.credential == null
-                ? ""
-                : InputReader.readCredential("--credential-file", mirror.credential.toString(), context);
-        if (secret.chars().anyMatch(Character::isISOControl))
-            throw new IllegalArgumentException(
-                    "--credential-file: several lines or control characters (expected: one line)");
+        String secret = mirror.readCredential(context);
         if (options.form == SourceSystem.NACOS) return new NacosServer(address, part(), secret);
         if (options.form == SourceSystem.APOLLO)
             return new ApolloPortal(address, part(), secret, mirror.owners, mirror.configService);
@@ -102,13 +95,7 @@ final class MirrorSource implements ApplySource {
             throw new IllegalArgumentException(
                     "nothing was compared, because the source has no configuration in " + part()
                             + " (expected: --source-env with the ID of a Nacos namespace, or an Apollo environment that the token may read)");
-        context.answer(
-                CliJson.tree(report),
-                () -> report.differences().stream()
-                                .map(each -> each.path() + ": " + each.problem() + "\n")
-                                .collect(Collectors.joining())
-                        + "Compared " + report.compared() + " responses. Differences: "
-                        + report.differences().size() + ".");
+        context.answer(CliJson.tree(report), report::describe);
         return report.differences().isEmpty() ? 0 : ApplyCommand.DRIFT;
     }
 

@@ -1,7 +1,9 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportOptions;
 import dev.attune.cli.migration.SourceSystem;
+import dev.attune.config.settings.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -31,8 +33,8 @@ abstract class SourceOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Spring: also import files of this profile (default: the profile with the same name as"
-                    + " ENV, or else default). Repeatable.")
+            description =
+                    "Spring: import this profile too, besides the one with the same name as ENV, or else default. Repeatable.")
     Set<String> profiles = new LinkedHashSet<>();
 
     @Option(
@@ -56,5 +58,12 @@ abstract class SourceOptions {
 
     ImportOptions options(String environment) {
         return new ImportOptions(environment, part, profiles, applications, renames, excludes);
+    }
+
+    /** Returns the options for the compatibility level of the cluster. */
+    ImportOptions options(String environment, CommandContext context) {
+        boolean onlyGivenProfiles =
+                form == SourceSystem.SPRING && !context.enables(CompatibilityLevel.Behavior.PROFILES_ADD);
+        return new ImportOptions(environment, part, profiles, applications, renames, excludes, onlyGivenProfiles);
     }
 }

@@ -14,20 +14,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rollout the directive's rollout number
  * @param step the directive's step number
- * @param reason the cause of a refusal; for {@link Kind#APPLIED} see {@link #describeInactive}; otherwise empty
+ * @param detail the cause of a refusal or an abstention; for {@link Kind#APPLIED} see {@link #describeInactive}; otherwise empty
+ * @param abstains whether the instance neither consents nor objects
+ * @param baseline for {@link Kind#RESTART_NEEDED}, the health before the restart; otherwise empty
+ * @param unchecked what could not be checked after a restart; otherwise empty
  * @param forecast null unless the instance has made one for a dry run
  */
-public record Answer(Kind kind, long rollout, long step, String reason, @Nullable ChangeForecast forecast) {
+public record Answer(
+        Kind kind,
+        long rollout,
+        long step,
+        String detail,
+        boolean abstains,
+        String baseline,
+        String unchecked,
+        @Nullable ChangeForecast forecast) {
+
     /** The maximum length of a reason, in characters. A longer reason is truncated. */
     public static final int REASON_MAX = 1000;
 
     /** The baseline of a supervisor, which restarts or reloads its program and stays connected. */
     public static final String SUPERVISED = "supervised";
 
+    /** The cause with which a process abstains if it started with a release, or if the release does not affect it. */
+    public static final String NOT_SWITCHED = "it did not switch to this release while it ran";
+
+    /** The start of the cause with which an instance abstains if it rejected its configuration before the release. */
+    public static final String ALREADY_REJECTS = "it already rejects the current release: ";
+
     private static final int NAMED_KEYS_MAX = 3;
-    private static final String ABSTAINS = "abstains: ";
-    private static final String BASELINE = "before the restart: ";
-    private static final String UNCHECKED = "not checked: ";
 
     /** The outcome of the directive. The ordinal is the wire number. */
     public enum Kind {
@@ -50,8 +65,20 @@ public record Answer(Kind kind, long rollout, long step, String reason, @Nullabl
     public Answer {
         Directive.requirePositive("rollout", rollout);
         Directive.requirePositive("step", step);
-        reason = FreeText.redact(reason);
-        if (reason.length() > REASON_MAX) reason = reason.substring(0, REASON_MAX);
+        detail = clean(detail);
+        baseline = clean(baseline);
+        unchecked = clean(unchecked);
+        if (abstains && (kind == Kind.REJECTED || kind == Kind.FAILED))
+            throw new IllegalArgumentException("kind: " + kind + " (expected: no refusal in an abstention)");
+    }
+
+    /** Creates a response from its {@link #reason}. */
+    public Answer(Kind kind, long rollout, long step, String reason, @Nullable ChangeForecast forecast) {
+        this(kind, rollout, step, AnswerSentence.parse(kind, reason), forecast);
+    }
+
+    private Answer(Kind kind, long rollout, long step, AnswerSentence parts, @Nullable ChangeForecast forecast) {
+        this(kind, rollout, step, parts.detail(), parts.abstains(), parts.baseline(), parts.unchecked(), forecast);
     }
 
     /** Creates a response without a forecast. */
@@ -59,24 +86,42 @@ public record Answer(Kind kind, long rollout, long step, String reason, @Nullabl
         this(kind, rollout, step, reason, null);
     }
 
+    private static String clean(String text) {
+        return text.isEmpty() ? text : truncate(FreeText.redact(text));
+    }
+
+    private static String truncate(String text) {
+        return text.length() > REASON_MAX ? text.substring(0, REASON_MAX) : text;
+    }
+
+    /** Returns the fields as one sentence, as rollouts store them and as protocols without receipts send them. */
+    public String reason() {
+        return truncate(new AnswerSentence(detail, abstains, baseline, unchecked).format());
+    }
+
     /** Returns this response to a dry run with a forecast. */
     public Answer withForecast(ChangeForecast next) {
-        return new Answer(kind, rollout, step, reason, next);
+        return new Answer(kind, rollout, step, detail, abstains, baseline, unchecked, next);
     }
 
     /** Returns this response for a node that knows no forecasts. It cannot show which keys were checked, so a partial check abstains. */
     public Answer withoutForecast() {
         if (forecast == null) return this;
+        Optional<String> skipped = forecast.findUnchecked().map(KeyStatus::detail);
         return new Answer(
                 kind,
                 rollout,
                 step,
-                forecast.findUnchecked().map(key -> ABSTAINS + key.detail()).orElse(reason));
+                skipped.orElse(detail),
+                abstains || skipped.isPresent(),
+                baseline,
+                unchecked,
+                null);
     }
 
     /** Returns a response of this kind to {@code directive}. */
     public static Answer to(Directive directive, Kind kind, String reason) {
-        return new Answer(kind, directive.rollout(), directive.step(), reason);
+        return new Answer(kind, directive.rollout(), directive.step(), reason, false, "", "", null);
     }
 
     /**
@@ -93,17 +138,17 @@ public record Answer(Kind kind, long rollout, long step, String reason, @Nullabl
                     case COMMIT, RESTART, CONFIRM -> Kind.APPLIED;
                     case ABORT, REVERT -> Kind.REVERTED;
                 };
-        return to(directive, kind, ABSTAINS + cause);
+        return new Answer(kind, directive.rollout(), directive.step(), cause, true, "", "", null);
     }
 
     /** Returns the cause that was given to {@link #abstain}; empty for any other response. */
     public Optional<String> findAbstention() {
-        return kind == Kind.REJECTED || kind == Kind.FAILED ? Optional.empty() : findAbstention(reason);
+        return abstains ? Optional.of(detail) : Optional.empty();
     }
 
     /** Returns the cause of an abstention, given the stored reason of a response that is not a refusal. */
     public static Optional<String> findAbstention(String reason) {
-        return reason.startsWith(ABSTAINS) ? Optional.of(reason.substring(ABSTAINS.length())) : Optional.empty();
+        return AnswerSentence.findAbstention(reason);
     }
 
     /**
@@ -111,29 +156,27 @@ public record Answer(Kind kind, long rollout, long step, String reason, @Nullabl
      * {@link Directive#baseline}, because that process may have a new file system.
      */
     public static Answer needRestart(Directive directive, String health) {
-        return to(directive, Kind.RESTART_NEEDED, health.isEmpty() ? "" : BASELINE + health);
+        return new Answer(Kind.RESTART_NEEDED, directive.rollout(), directive.step(), "", false, health, "", null);
     }
 
     /** Returns the health that was given to {@link #needRestart}, given a stored reason; empty for any other reason. */
     public static Optional<String> findBaseline(String reason) {
-        return reason.startsWith(BASELINE) ? Optional.of(reason.substring(BASELINE.length())) : Optional.empty();
+        return AnswerSentence.findBaseline(reason);
     }
 
     /** Returns this response with a note on what could not be checked after a restart. An empty note changes nothing. */
     public Answer withUnchecked(String note) {
-        return note.isEmpty() ? this : new Answer(kind, rollout, step, (reason + " " + UNCHECKED + note).strip());
+        return note.isEmpty() ? this : new Answer(kind, rollout, step, detail, abstains, baseline, note, forecast);
     }
 
     /** Returns the note that was given to {@link #withUnchecked}, given a stored reason. */
     public static Optional<String> findUnchecked(String reason) {
-        int start = reason.indexOf(UNCHECKED);
-        return start < 0 ? Optional.empty() : Optional.of(reason.substring(start + UNCHECKED.length()));
+        return AnswerSentence.findUnchecked(reason);
     }
 
     /** Returns a reason without the note of {@link #withUnchecked}. */
     public static String withoutUnchecked(String reason) {
-        int start = reason.indexOf(UNCHECKED);
-        return start < 0 ? reason : reason.substring(0, start).strip();
+        return AnswerSentence.withoutUnchecked(reason);
     }
 
     /**

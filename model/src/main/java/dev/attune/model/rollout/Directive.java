@@ -1,5 +1,7 @@
 package dev.attune.model.rollout;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A rollout instruction from a node to an instance. It is sent on the instance's subscription after all updates up to
  * {@code revision}, and again after a reconnection.
@@ -9,8 +11,27 @@ package dev.attune.model.rollout;
  * @param revision the store revision at which the rollout reached that step
  * @param restarts which instances may respond that they need a restart
  * @param baseline for {@link Kind#RESTART}, the health that the instance reported before it stopped; otherwise empty
+ * @param subject for {@link Kind#COMMIT} and {@link Kind#RESTART}, the write whose receipt is requested; null to ask about the latest update
  */
-public record Directive(Kind kind, long rollout, long step, long revision, RestartScope restarts, String baseline) {
+public record Directive(
+        Kind kind,
+        long rollout,
+        long step,
+        long revision,
+        RestartScope restarts,
+        String baseline,
+        @Nullable Subject subject) {
+
+    /** The numbers of checked writes start here. Those of rollouts count from 1. */
+    public static final long FIRST_WRITE = 1L << 40;
+
+    /**
+     * The write that a directive asks about.
+     *
+     * @param write its id, as updates list it
+     * @param needsSwitch whether a process that started with the write must abstain, because it may be about to die of it
+     */
+    public record Subject(long write, boolean needsSwitch) {}
     /** The requested action. The ordinal is the wire number. */
     public enum Kind {
         /** Validate the new value without using it. */
@@ -35,6 +56,11 @@ public record Directive(Kind kind, long rollout, long step, long revision, Resta
             return this == PREPARE || this == DRY_RUN;
         }
 
+        /** Returns whether the response is the result of applying a write. */
+        public boolean requestsResult() {
+            return this == COMMIT || this == RESTART;
+        }
+
         /** Returns whether {@code answer} is a valid response to this directive. */
         public boolean takes(Answer.Kind answer) {
             if (answer == Answer.Kind.RESTART_NEEDED) return this == COMMIT || this == REVERT;
@@ -54,6 +80,11 @@ public record Directive(Kind kind, long rollout, long step, long revision, Resta
         requirePositive("revision", revision);
     }
 
+    /** Creates a directive without a subject. */
+    public Directive(Kind kind, long rollout, long step, long revision, RestartScope restarts, String baseline) {
+        this(kind, rollout, step, revision, restarts, baseline, null);
+    }
+
     /** Creates a directive without a baseline. */
     public Directive(Kind kind, long rollout, long step, long revision, RestartScope restarts) {
         this(kind, rollout, step, revision, restarts, "");
@@ -61,7 +92,12 @@ public record Directive(Kind kind, long rollout, long step, long revision, Resta
 
     /** Returns this directive with a baseline. Only {@link Kind#RESTART} carries one. */
     public Directive withBaseline(String health) {
-        return kind == Kind.RESTART ? new Directive(kind, rollout, step, revision, restarts, health) : this;
+        return kind == Kind.RESTART ? new Directive(kind, rollout, step, revision, restarts, health, subject) : this;
+    }
+
+    /** Returns this directive as a request for the receipt of a write. */
+    public Directive about(Subject write) {
+        return new Directive(kind, rollout, step, revision, restarts, baseline, write);
     }
 
     /** Creates a directive of a rollout that restarts no instance. */

@@ -7,6 +7,7 @@ import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes rollout directives and responses. The wire format is stable.
@@ -24,6 +25,9 @@ public final class RolloutCodec {
                 .varint(directive.rollout())
                 .varint(directive.step())
                 .varint(directive.revision());
+        Directive.Subject subject = directive.subject();
+        if (subject != null)
+            return out.text(directive.baseline()).fixed64(subject.write()).bool(subject.needsSwitch());
         // Earlier clients ignore what follows a directive that carries no update.
         return directive.baseline().isEmpty() ? out : out.text(directive.baseline());
     }
@@ -37,18 +41,34 @@ public final class RolloutCodec {
         try {
             Directive read = new Directive(
                     Directive.Kind.values()[kind], in.varint(), in.varint(), in.varint(), RestartScope.values()[scope]);
-            return read.kind() == Directive.Kind.RESTART && in.remaining() > 0 ? read.withBaseline(in.text()) : read;
+            if (!read.kind().requestsResult() || in.remaining() == 0) return read;
+            read = read.withBaseline(in.text());
+            return in.remaining() == 0 ? read : read.about(new Directive.Subject(in.fixed64(), in.bool()));
         } catch (IllegalArgumentException e) {
             throw new MalformedException(String.valueOf(e.getMessage()), e);
         }
     }
 
+    /** Encodes a response for a node without receipts, with its fields in one sentence. */
     public static Encoder write(Encoder out, Answer answer) {
-        out.byteValue(answer.kind().ordinal())
-                .varint(answer.rollout())
-                .varint(answer.step())
-                .text(answer.reason());
-        ChangeForecast forecast = answer.forecast();
+        return writeForecast(writeHead(out, answer).text(answer.reason()), answer.forecast());
+    }
+
+    /** Encodes a response field by field. */
+    public static Encoder writeTyped(Encoder out, Answer answer) {
+        writeHead(out, answer)
+                .text(answer.detail())
+                .bool(answer.abstains())
+                .text(answer.baseline())
+                .text(answer.unchecked());
+        return writeForecast(out, answer.forecast());
+    }
+
+    private static Encoder writeHead(Encoder out, Answer answer) {
+        return out.byteValue(answer.kind().ordinal()).varint(answer.rollout()).varint(answer.step());
+    }
+
+    private static Encoder writeForecast(Encoder out, @Nullable ChangeForecast forecast) {
         if (forecast == null) return out;
         out.varint(forecast.entries().size());
         for (ChangeForecast.Entry each : forecast.entries()) {
@@ -72,8 +92,16 @@ public final class RolloutCodec {
     }
 
     public static Answer readAnswer(Decoder in) {
+        return readAnswer(in, false);
+    }
+
+    /** Decodes a response, which {@link #writeTyped} has encoded if {@code typed} is true. */
+    public static Answer readAnswer(Decoder in, boolean typed) {
         try {
-            Answer read = new Answer(in.enumValue(Answer.Kind.values()), in.varint(), in.varint(), in.text());
+            Answer.Kind kind = in.enumValue(Answer.Kind.values());
+            Answer read = typed
+                    ? new Answer(kind, in.varint(), in.varint(), in.text(), in.bool(), in.text(), in.text(), null)
+                    : new Answer(kind, in.varint(), in.varint(), in.text());
             return read.kind() == Answer.Kind.ACCEPTED && in.remaining() > 0
                     ? read.withForecast(readForecast(in))
                     : read;

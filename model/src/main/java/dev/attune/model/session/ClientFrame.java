@@ -212,6 +212,7 @@ public sealed interface ClientFrame {
      * @param votes whether the client understands rollout directives. If false, the node sends none
      * @param asWritten whether the client resolves placeholders and reads layers itself. If false, the node resolves
      *     them
+     * @param openWrites those of the last {@link UpdateHeader}; null if the last update had none, or if the session has no receipts
      */
     record Subscribe(
             long id,
@@ -220,8 +221,21 @@ public sealed interface ClientFrame {
             long resumeAfterRevision,
             long credit,
             boolean votes,
-            boolean asWritten)
+            boolean asWritten,
+            @Nullable List<Long> openWrites)
             implements ClientFrame {
+
+        /** Creates a subscription that does not know its open writes. */
+        public Subscribe(
+                long id,
+                InstanceSpec instance,
+                List<String> files,
+                long resumeAfterRevision,
+                long credit,
+                boolean votes,
+                boolean asWritten) {
+            this(id, instance, files, resumeAfterRevision, credit, votes, asWritten, null);
+        }
         /** Creates a subscription for a client that takes no part in rollouts. */
         public Subscribe(long id, InstanceSpec instance, List<String> files, long resumeAfterRevision, long credit) {
             this(id, instance, files, resumeAfterRevision, credit, false, false);
@@ -354,8 +368,15 @@ public sealed interface ClientFrame {
      * An instance's response to a directive of subscription {@code id}.
      *
      * @param id the subscription's id
+     * @param typed whether its fields travel separately, which needs the receipts subprotocol
      */
-    record Answered(long id, Answer answer) implements ClientFrame {
+    record Answered(long id, Answer answer, boolean typed) implements ClientFrame {
+
+        /** Creates a response that every node can read. */
+        public Answered(long id, Answer answer) {
+            this(id, answer, false);
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.answered(this);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes {@link ClientFrame}. The wire format is stable: numbers are only ever added.
@@ -51,6 +52,8 @@ public final class ClientFrameCodec {
     private static final int REPORT_WITH_KEYS = 20;
     private static final int OBSERVE = 21;
     private static final int START_FAILED = 22;
+    private static final int TYPED_ANSWER = 23;
+    private static final int RESUME_WITH_OPEN_WRITES = 24;
 
     private static final int FILE_NAMES_MAX = 10_000;
     // File states and key statuses of a report. A node stores far fewer, so the others are skipped.
@@ -122,12 +125,16 @@ public final class ClientFrameCodec {
                 return subscribe(id, in, false, true);
             case ANSWER:
                 return new ClientFrame.Answered(id, RolloutCodec.readAnswer(in));
+            case TYPED_ANSWER:
+                return new ClientFrame.Answered(id, RolloutCodec.readAnswer(in, true), true);
+            case RESUME_WITH_OPEN_WRITES:
+                return subscribe(id, in, true, true, UpdateHeader.readIds(in));
             case START_FAILED:
                 return startFailed(id, in);
             case MEASURED:
                 return new ClientFrame.Measured(id, SignalCodec.readMeasurements(in), SignalCodec.readLines(in));
             default:
-                throw new MalformedException("frame kind: " + kind + " (expected: 1..22)");
+                throw new MalformedException("frame kind: " + kind + " (expected: 1..24)");
         }
     }
 
@@ -140,9 +147,14 @@ public final class ClientFrameCodec {
     }
 
     private static ClientFrame subscribe(long id, Decoder in, boolean votes, boolean asWritten) {
+        return subscribe(id, in, votes, asWritten, null);
+    }
+
+    private static ClientFrame subscribe(
+            long id, Decoder in, boolean votes, boolean asWritten, @Nullable List<Long> openWrites) {
         InstanceSpec instance = ConfigCodec.readInstance(in);
         List<String> files = readNames(in, "files", FILE_NAMES_MAX);
-        return new ClientFrame.Subscribe(id, instance, files, in.varint(), in.varint(), votes, asWritten);
+        return new ClientFrame.Subscribe(id, instance, files, in.varint(), in.varint(), votes, asWritten, openWrites);
     }
 
     private static ClientFrame report(long id, Decoder in, boolean withKeys) {
@@ -249,7 +261,9 @@ public final class ClientFrameCodec {
         @Override
         public void subscribe(ClientFrame.Subscribe frame) {
             int voting = frame.asWritten() ? SUBSCRIBE_AS_WRITTEN : SUBSCRIBE_AND_VOTE;
-            head(frame.votes() ? voting : frame.isObserver() ? OBSERVE : SUBSCRIBE, frame);
+            List<Long> openWrites = frame.openWrites();
+            if (openWrites != null) UpdateHeader.writeIds(head(RESUME_WITH_OPEN_WRITES, frame), openWrites);
+            else head(frame.votes() ? voting : frame.isObserver() ? OBSERVE : SUBSCRIBE, frame);
             ConfigCodec.write(out, frame.instance());
             out.varint(frame.files().size());
             for (String file : frame.files()) out.text(file);
@@ -304,7 +318,8 @@ public final class ClientFrameCodec {
 
         @Override
         public void answered(ClientFrame.Answered frame) {
-            RolloutCodec.write(head(ANSWER, frame), frame.answer());
+            if (frame.typed()) RolloutCodec.writeTyped(head(TYPED_ANSWER, frame), frame.answer());
+            else RolloutCodec.write(head(ANSWER, frame), frame.answer());
         }
 
         @Override

@@ -5,6 +5,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.model.rollout.Directive;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A frame sent by a node. {@code id} identifies the call or stream, and is 0 for the session itself. */
@@ -125,8 +126,16 @@ public sealed interface ServerFrame {
     /**
      * An update of subscription {@code id}, in the format of {@code ConfigCodec}. All subscribers receive the same
      * bytes.
+     *
+     * @param header null unless the subscription votes, and the session has receipts
      */
-    record Config(long id, Bytes encoded) implements ServerFrame {
+    record Config(long id, @Nullable UpdateHeader header, Bytes encoded) implements ServerFrame {
+
+        /** Creates an update without a header. */
+        public Config(long id, Bytes encoded) {
+            this(id, null, encoded);
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.config(this);
@@ -138,8 +147,16 @@ public sealed interface ServerFrame {
      *
      * @param revision the store revision at the time of the response
      * @param created whether the call created the release
+     * @param warnings empty unless the session has receipts
      */
-    record Released(long id, long revision, boolean created, Release release) implements ServerFrame {
+    record Released(long id, long revision, boolean created, Release release, List<String> warnings)
+            implements ServerFrame {
+
+        /** Creates a response without warnings. */
+        public Released(long id, long revision, boolean created, Release release) {
+            this(id, revision, created, release, List.of());
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.released(this);

@@ -9,6 +9,9 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.KvCodec;
 import dev.attune.model.wire.MalformedException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes {@link ServerFrame}. The wire format is stable: numbers are only ever added.
@@ -26,6 +29,8 @@ public final class ServerFrameCodec {
     private static final int CONFIG = 8;
     private static final int RELEASED = 9;
     private static final int DIRECTED = 10;
+    private static final int CONFIG_WITH_HEADER = 11;
+    private static final int RELEASED_WITH_WARNINGS = 12;
 
     private ServerFrameCodec() {}
 
@@ -42,8 +47,11 @@ public final class ServerFrameCodec {
     }
 
     /** Encodes the part of a {@link ServerFrame.Config} frame before the shared bytes. */
-    public static byte[] configHead(long id) {
-        return new Encoder(16).byteValue(CONFIG).varint(id).toArray();
+    public static byte[] configHead(long id, @Nullable UpdateHeader header) {
+        Encoder out = new Encoder(32)
+                .byteValue(header == null ? CONFIG : CONFIG_WITH_HEADER)
+                .varint(id);
+        return (header == null ? out : header.write(out)).toArray();
     }
 
     /** Encodes the part of a {@link ServerFrame.Directed} frame before the shared bytes of its update. */
@@ -86,13 +94,26 @@ public final class ServerFrameCodec {
                 return new ServerFrame.Pong(id);
             case CONFIG:
                 return new ServerFrame.Config(id, Bytes.wrap(in.rest()));
-            case RELEASED:
-                return new ServerFrame.Released(id, in.varint(), in.bool(), ConfigCodec.readRelease(in, in.varint()));
+            case CONFIG_WITH_HEADER:
+                return new ServerFrame.Config(id, UpdateHeader.read(in), Bytes.wrap(in.rest()));
+            case RELEASED, RELEASED_WITH_WARNINGS:
+                return new ServerFrame.Released(
+                        id,
+                        in.varint(),
+                        in.bool(),
+                        ConfigCodec.readRelease(in, in.varint()),
+                        kind == RELEASED ? List.of() : readWarnings(in));
             case DIRECTED:
                 return new ServerFrame.Directed(id, RolloutCodec.readDirective(in), Bytes.wrap(in.rest()));
             default:
-                throw new MalformedException("frame kind: " + kind + " (expected: 1..10)");
+                throw new MalformedException("frame kind: " + kind + " (expected: 1..12)");
         }
+    }
+
+    private static List<String> readWarnings(Decoder in) {
+        List<String> warnings = new ArrayList<>();
+        for (int left = in.count(1); left > 0; left--) warnings.add(in.text());
+        return warnings;
     }
 
     private static ErrorCode code(Decoder in) {
@@ -147,16 +168,20 @@ public final class ServerFrameCodec {
 
         @Override
         public void config(ServerFrame.Config frame) {
-            head(CONFIG, frame);
+            byte[] head = configHead(frame.id(), frame.header());
             byte[] encoded = frame.encoded().unsafeArray();
-            out.raw(encoded, 0, encoded.length);
+            out.raw(head, 0, head.length).raw(encoded, 0, encoded.length);
         }
 
         @Override
         public void released(ServerFrame.Released frame) {
-            head(RELEASED, frame).varint(frame.revision()).bool(frame.created());
+            head(frame.warnings().isEmpty() ? RELEASED : RELEASED_WITH_WARNINGS, frame)
+                    .varint(frame.revision())
+                    .bool(frame.created());
             out.varint(frame.release().revision());
             ConfigCodec.write(out, frame.release());
+            if (!frame.warnings().isEmpty()) out.varint(frame.warnings().size());
+            frame.warnings().forEach(out::text);
         }
 
         @Override

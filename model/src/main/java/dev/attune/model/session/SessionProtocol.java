@@ -47,8 +47,12 @@ public final class SessionProtocol {
     /** The subprotocol that adds forecasts, forced restarts and notes on what a restart left unchecked to {@link #SUBPROTOCOL_DRY_RUNS}. */
     public static final String SUBPROTOCOL_OUTCOMES = "attune.v1.outcomes";
 
+    /** The subprotocol that adds receipts, typed responses, updates that refer to a proposal, and the warnings of writes to {@link #SUBPROTOCOL_OUTCOMES}. */
+    public static final String SUBPROTOCOL_RECEIPTS = "attune.v1.receipts";
+
     /** All subprotocols, the preferred one first. */
     public static final List<String> SUBPROTOCOLS = List.of(
+            SUBPROTOCOL_RECEIPTS,
             SUBPROTOCOL_OUTCOMES,
             SUBPROTOCOL_DRY_RUNS,
             SUBPROTOCOL_RESTARTS,
@@ -126,6 +130,11 @@ public final class SessionProtocol {
 
     /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_OUTCOMES}. */
     public static boolean hasOutcomes(@Nullable String subprotocol) {
-        return SUBPROTOCOL_OUTCOMES.equals(subprotocol);
+        return SUBPROTOCOL_OUTCOMES.equals(subprotocol) || hasReceipts(subprotocol);
+    }
+
+    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_RECEIPTS}. */
+    public static boolean hasReceipts(@Nullable String subprotocol) {
+        return SUBPROTOCOL_RECEIPTS.equals(subprotocol);
     }
 }

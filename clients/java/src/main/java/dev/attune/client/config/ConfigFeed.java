@@ -5,14 +5,14 @@ import dev.attune.client.session.Stream;
 import dev.attune.client.signal.Signals;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.ServerFrame;
-import dev.attune.model.wire.Decoder;
+import dev.attune.model.session.UpdateHeader;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigFeed extends Stream {
     private static final System.Logger LOG = System.getLogger(ConfigFeed.class.getName());
-    private static final long WINDOW_BYTES = 4 << 20;
+
     private static final long REPORT_NANOS = 200_000_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -44,6 +44,7 @@ final class ConfigFeed extends Stream {
     private final Resources resources;
     private final SubscriptionRole role;
     private final ChangeListeners listeners = new ChangeListeners();
+    private final UpdateDecoder decoder;
     private final Voting voting;
     private final RolloutPart rollouts;
     private final RestartPart restarts;
@@ -97,6 +98,7 @@ final class ConfigFeed extends Stream {
         this.instance = instance;
         this.files = files;
         this.resources = resources;
+        this.decoder = new UpdateDecoder(bytes -> session.credit(this, bytes));
         this.reporter = new Reporter(this::resumeReporting, role == SubscriptionRole.SUPERVISOR);
         this.working = new WorkingCache(resources.store());
         this.voting = new Voting(reporter.usage());
@@ -132,7 +134,9 @@ final class ConfigFeed extends Stream {
                 ? new Answer(answer.kind(), answer.rollout(), answer.step(), "")
                 : answer;
         Answer sent = supportsOutcomes() ? readable : readable.withoutForecast();
-        session.say(this, id -> new ClientFrame.Answered(id, sent));
+        // The statuses of the keys go with the receipt, so the node has them when the writer hears the outcome.
+        if (Directive.Kind.COMMIT.takes(answer.kind())) sendStatus(session.nanoTime());
+        session.say(this, id -> new ClientFrame.Answered(id, sent, supportsReceipts()));
     }
 
     /** A supervisor hands whole files to its program, so it cannot hold single keys back. */
@@ -172,6 +176,11 @@ final class ConfigFeed extends Stream {
             session.remove(reporting);
             if (!hasNothingToSend()) resumeReporting();
         }
+        sendStatus(nowNanos);
+    }
+
+    /** A status covers all files, so a burst of writes shares one. */
+    private void sendStatus(long nowNanos) {
         if (role == SubscriptionRole.OBSERVER || !reporter.isDue() || nowNanos - reportedNanos < REPORT_NANOS) return;
         reportedNanos = nowNanos;
         session.say(this, id -> reporter.take(id, supportsKeyStatus()));
@@ -267,7 +276,11 @@ final class ConfigFeed extends Stream {
         boolean asWritten = votes ? isAsWritten() : supportsKeyStatus();
         boolean whole = now.source() != ConfigSource.CENTRE || isRestored() || (asWritten && !now.isAsWritten());
         long after = whole || failure != null ? 0 : now.revision();
-        return new ClientFrame.Subscribe(streamId, instance, files, after, WINDOW_BYTES, votes, asWritten);
+        List<Long> open = after > 0 && supportsReceipts()
+                ? now.openWrites().map(List::copyOf).orElse(null)
+                : null;
+        return new ClientFrame.Subscribe(
+                streamId, instance, files, after, UpdateDecoder.WINDOW_BYTES, votes, asWritten, open);
     }
 
     /**
@@ -295,11 +308,11 @@ final class ConfigFeed extends Stream {
         if (frame instanceof ServerFrame.Directed directed) directed(directed);
         if (!(frame instanceof ServerFrame.Config config)) return;
         failure = null;
-        ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(config.encoded()));
+        ConfigSnapshot previous = offered;
         int bytes = config.encoded().size();
-        ConfigSnapshot next = accept(update);
+        ConfigSnapshot next = accept(decoder.readUpdate(config), config.header());
         if (next == null) {
-            session.credit(this, bytes);
+            decoder.processed(bytes);
             return;
         }
         // Without validators, an update becomes active immediately, unless an earlier one is still being validated.
@@ -309,23 +322,34 @@ final class ConfigFeed extends Stream {
         boolean check = decisions.isHeld() || ask || undecided.get() > 0;
         Notification done = check ? null : putInForce(decided.orElse(next));
         if (check) undecided.incrementAndGet();
-        superseded.set(true);
+        // An update that brings an open write is applied alone, because its result is that write's receipt.
+        boolean bringsWrite = !next.listWritesSince(previous).isEmpty();
+        boolean partial = config.header() != null && config.header().partial();
+        superseded.set(!bringsWrite);
         AtomicBoolean outdated = new AtomicBoolean();
         superseded = outdated;
         decisions.execute(() -> {
             try {
-                if (check && outdated.get() && maySkip(next)) {
+                if (partial) resetRevisions();
+                if (check && !bringsWrite && outdated.get() && maySkip(next)) {
                     undecided.decrementAndGet();
                     return;
                 }
                 Notification notification = check ? decide(next) : done;
                 if (notification != null && !closed) deliver(notification);
             } finally {
-                session.credit(this, bytes);
+                next.openWrites().ifPresent(rollouts::retain);
+                decoder.processed(bytes);
             }
         });
         // A supervisor may take long to decide, and may veto the first snapshot.
         if (role == SubscriptionRole.SUPERVISOR) answered.countDown();
+    }
+
+    /** Lets the next change through to the application, although its revision may be no higher than the active one. */
+    private void resetRevisions() {
+        listeners.resetRevisions();
+        voting.resetRevisions();
     }
 
     /** Validation can be slow, so an instance that is behind skips to the newest update. It applies its first one, and all that it voted for. */
@@ -364,18 +388,18 @@ final class ConfigFeed extends Stream {
 
     private void directed(ServerFrame.Directed frame) {
         int bytes = frame.encoded().size();
+        ConfigUpdate update = decoder.readProposal(frame);
         if (decisions.isHeld() && rollouts.abstainWhileStarting(frame.directive())) {
-            if (bytes > 0) session.credit(this, bytes);
+            decoder.processed(bytes);
             return;
         }
         superseded = new AtomicBoolean();
         ConfigSnapshot trial = null;
-        if (frame.directive().kind().carriesUpdate()) {
-            ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(frame.encoded()));
+        if (update != null) {
             Optional<String> damage = UpdateValidator.findDamage(update);
             if (damage.isPresent()) {
                 LOG.log(System.Logger.Level.ERROR, "update refused: " + damage.get());
-                session.credit(this, bytes);
+                decoder.processed(bytes);
                 return;
             }
             // Apply it to the snapshot that was offered when it arrived, because later ones may have another base.
@@ -391,7 +415,7 @@ final class ConfigFeed extends Stream {
                 if (!closed) rollouts.directed(frame.directive(), wouldCome);
             } finally {
                 if (holdsUpdates) undecided.decrementAndGet();
-                if (bytes > 0) session.credit(this, bytes);
+                decoder.processed(bytes);
             }
         });
     }
@@ -425,8 +449,9 @@ final class ConfigFeed extends Stream {
 
     private void recordVeto(ConfigSnapshot next, String reason) {
         rejected = next;
-        Map<String, Long> releases = reporter.recordVeto(new ConfigChange(current, next), reason);
-        rollouts.vetoed(reason);
+        ConfigChange change = new ConfigChange(current, next);
+        Map<String, Long> releases = reporter.recordVeto(change, reason);
+        rollouts.vetoed(change, reason);
         vetoed = new RejectedUpdate(
                 next.revision(), releases, reason, resources.clock().millis());
     }
@@ -461,10 +486,7 @@ final class ConfigFeed extends Stream {
         if (whole) vetoed = null;
         rejected = whole ? null : next.holdBack(HeldBack.NOTHING);
         if (next.source() == ConfigSource.CENTRE) {
-            if (isRestored()) {
-                listeners.resetRevisions();
-                voting.resetRevisions();
-            }
+            if (isRestored()) resetRevisions();
             // The offline cache stays at the last state that had no rejected value.
             if (whole)
                 pin = new SnapshotStore.Saved(
@@ -498,7 +520,7 @@ final class ConfigFeed extends Stream {
     private record Notification(ConfigChange change, boolean back, long generation) {}
 
     /** Returns the snapshot after an update, or null if the update is refused. A refusal is reported to the server like a veto. */
-    private synchronized @Nullable ConfigSnapshot accept(ConfigUpdate update) {
+    private synchronized @Nullable ConfigSnapshot accept(ConfigUpdate update, @Nullable UpdateHeader header) {
         String refusal = UpdateValidator.findDamage(update)
                 .or(() ->
                         UpdateValidator.findConflict(update, clusterId(), offered.source(), isRestored() ? null : pin))
@@ -511,7 +533,7 @@ final class ConfigFeed extends Stream {
             reporter.recordRefusal(update, refusal);
             return null;
         }
-        ConfigSnapshot next = offered.after(update, resources.clock().millis());
+        ConfigSnapshot next = offered.after(update, header, resources.clock().millis());
         offered = next;
         return next;
     }
@@ -581,7 +603,7 @@ final class ConfigFeed extends Stream {
         if (changed) listeners.notifyAll(change, result);
         if (role == SubscriptionRole.SUPERVISOR) working.record(change, clusterId(), result.failure());
         List<KeyStatus> statuses = reporter.recordApplied(change, result, notification.generation);
-        if (changed) rollouts.applied(result.failure(), Answer.describeInactive(statuses));
+        rollouts.applied(change, changed, result.failure(), statuses);
     }
 
     Config.Registration add(ConfigListener listener, @Nullable String key) {

@@ -10,6 +10,7 @@ import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.NewPlaceholders;
 import dev.attune.model.config.Placeholders;
+import dev.attune.model.session.UpdateHeader;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class ConfigSnapshot {
     private final SortedMap<String, FileContent> received;
 
     private final HeldBack heldBack;
+    private final @Nullable Set<Long> openWrites;
 
     private final Map<String, FileContent> files;
     private final Map<String, String> keys;
@@ -47,7 +49,9 @@ public final class ConfigSnapshot {
             SortedMap<String, FileContent> received,
             List<String> order,
             Layers layers,
-            HeldBack heldBack) {
+            HeldBack heldBack,
+            @Nullable Set<Long> openWrites) {
+        this.openWrites = openWrites;
         Map<String, FileContent> files = heldBack.applyTo(received);
         this.heldBack = heldBack;
         this.layers = layers;
@@ -125,7 +129,7 @@ public final class ConfigSnapshot {
 
     /** Returns an empty snapshot. */
     static ConfigSnapshot none(List<String> order, Layers layers) {
-        return new ConfigSnapshot(0, ConfigSource.NONE, 0, new TreeMap<>(), order, layers, HeldBack.NOTHING);
+        return new ConfigSnapshot(0, ConfigSource.NONE, 0, new TreeMap<>(), order, layers, HeldBack.NOTHING, null);
     }
 
     /**
@@ -136,23 +140,47 @@ public final class ConfigSnapshot {
     ConfigSnapshot complete(ConfigUpdate update, ConfigSource from, long atMillis) {
         TreeMap<String, FileContent> all = new TreeMap<>();
         for (FileContent file : update.files()) all.put(file.file(), file);
-        return new ConfigSnapshot(update.revision(), from, atMillis, all, order, layers, HeldBack.NOTHING);
+        return new ConfigSnapshot(update.revision(), from, atMillis, all, order, layers, HeldBack.NOTHING, null);
     }
 
     /** Returns this snapshot with an update from the server applied. */
     ConfigSnapshot after(ConfigUpdate update, long nowMillis) {
-        if (update.complete()) return complete(update, ConfigSource.CENTRE, nowMillis);
-        TreeMap<String, FileContent> changed = new TreeMap<>(received);
+        return after(update, null, nowMillis);
+    }
+
+    /** A partial update keeps the revision, so a snapshot never lacks a write up to its revision. */
+    ConfigSnapshot after(ConfigUpdate update, @Nullable UpdateHeader header, long nowMillis) {
+        TreeMap<String, FileContent> changed = update.complete() ? new TreeMap<>() : new TreeMap<>(received);
         for (FileContent file : update.files()) changed.put(file.file(), file);
         for (String gone : update.removed()) changed.remove(gone);
         return new ConfigSnapshot(
-                update.revision(), ConfigSource.CENTRE, nowMillis, changed, order, layers, HeldBack.NOTHING);
+                header != null && header.partial() ? revision : update.revision(),
+                ConfigSource.CENTRE,
+                nowMillis,
+                changed,
+                order,
+                layers,
+                HeldBack.NOTHING,
+                header == null ? null : Set.copyOf(header.openWrites()));
+    }
+
+    /** Returns the ids of the undecided writes in this snapshot; empty if its source does not list them. */
+    Optional<Set<Long>> openWrites() {
+        return Optional.ofNullable(openWrites);
+    }
+
+    /** Returns the ids of the undecided writes that {@code earlier} lacks. */
+    List<Long> listWritesSince(ConfigSnapshot earlier) {
+        Set<Long> known = earlier.openWrites().orElse(Set.of());
+        return openWrites().orElse(Set.of()).stream()
+                .filter(each -> !known.contains(each))
+                .toList();
     }
 
     /** Returns the published snapshot without these changes. */
     ConfigSnapshot holdBack(HeldBack changes) {
         if (changes.isEmpty() && heldBack.isEmpty()) return this;
-        return new ConfigSnapshot(revision, source, receivedMillis, received, order, layers, changes);
+        return new ConfigSnapshot(revision, source, receivedMillis, received, order, layers, changes, openWrites);
     }
 
     HeldBack heldBack() {

@@ -2,6 +2,8 @@ package dev.attune.client.config;
 
 import dev.attune.client.rollout.Participation;
 import dev.attune.client.rollout.Participation.Act;
+import dev.attune.client.rollout.Receipt;
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -80,7 +83,12 @@ final class RolloutPart {
         core.inForce(before.source() == ConfigSource.NONE ? null : before, next);
     }
 
-    synchronized void vetoed(String reason) {
+    /** Records that the application has rejected a change. */
+    synchronized void vetoed(ConfigChange change, String reason) {
+        core.issue(
+                change.after().listWritesSince(change.before()),
+                new Receipt(Answer.Kind.REJECTED, reason, isSwitch(change), false),
+                false);
         core.vetoed(reason);
     }
 
@@ -89,8 +97,33 @@ final class RolloutPart {
         core.recordRefusal(reason, lasting);
     }
 
-    synchronized void applied(String failure, String notInEffect) {
-        core.applied(failure, notInEffect);
+    /**
+     * Records that the application was given a change.
+     *
+     * @param changed whether any file differs
+     * @param failure empty for a success
+     */
+    synchronized void applied(ConfigChange change, boolean changed, String failure, List<KeyStatus> statuses) {
+        String inactive = Answer.describeInactive(statuses);
+        if (changed) core.applied(failure, inactive);
+        boolean needsRestart = statuses.stream().anyMatch(each -> each.effect().mayNeedRestart());
+        Receipt receipt = failure.isEmpty()
+                ? new Receipt(Answer.Kind.APPLIED, inactive, isSwitch(change), needsRestart)
+                : new Receipt(Answer.Kind.FAILED, failure, isSwitch(change), false);
+        change.after()
+                .openWrites()
+                .ifPresent(open ->
+                        core.issue(open, receipt, change.after().heldBack().isEmpty()));
+    }
+
+    /** The offline cache may have had the write already. */
+    private static boolean isSwitch(ConfigChange change) {
+        return change.before().source() == ConfigSource.CENTRE;
+    }
+
+    /** See {@link Participation#retain}. */
+    synchronized void retain(Set<Long> openWrites) {
+        core.retain(openWrites);
     }
 
     /** Responds for an instance that is still starting. Returns false if the directive must be queued instead. */
@@ -191,6 +224,9 @@ final class RolloutPart {
         } catch (RuntimeException | LinkageError e) {
             LOG.log(System.Logger.Level.WARNING, "a configuration participant failed in a dry run", e);
             answer = Answer.abstain(ask.directive(), "its check failed, and its log has the cause");
+        }
+        synchronized (this) {
+            if (answer.kind() == Answer.Kind.REJECTED) answer = core.reject(ask.directive(), answer.detail());
         }
         subscription.say().accept(answer);
     }

@@ -28,7 +28,7 @@ final class FileCall extends Call<FileRelease> {
 
     @Override
     protected void released(ServerFrame.Released release) {
-        complete(new FileRelease(release.release(), release.created(), release.revision()));
+        complete(new FileRelease(release.release(), release.created(), release.revision(), release.warnings()));
     }
 
     @Override

@@ -4,10 +4,12 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * does not use the state earlier (guarantees R2, R4). That update needs no second vote. A rollback to the previous
  * state needs no vote either.
  *
+ * <p>The instance reports on a write from its {@link Receipt}. Only a directive without a subject is about the latest update.
+ *
  * @param <S> a state: the whole configuration at one revision
  */
 public final class Participation<S> {
@@ -29,14 +33,12 @@ public final class Participation<S> {
     /** The maximum number of retained checked writes that were accepted and are not decided yet. */
     static final int OPEN_WRITES_MAX = 64;
 
-    /** The numbers of checked writes start here. They are many, and their last directive can be missing. */
-    static final long FIRST_WRITE = 1L << 40;
-
     private static final String STARTING = "it is still starting";
 
     private final BiPredicate<S, S> same;
     // By rollout, the least recently used first.
     private final Map<Long, Talk<S>> talks = new LinkedHashMap<>(TALKS_MAX, 0.75f, true);
+    private final ReceiptBook receipts = new ReceiptBook();
     private String refusal = "";
     private boolean refusesAll;
     private String vetoed = "";
@@ -92,6 +94,8 @@ public final class Participation<S> {
 
         boolean staged;
         boolean committed;
+        // The id of its write, once a directive has named it.
+        long write;
         // Whether this process has asked for a restart. A later update can hide the key that needs it.
         boolean awaitsRestart;
         // The last directive that the instance abstained from while it was starting.
@@ -101,7 +105,7 @@ public final class Participation<S> {
     /** Each group has its own limit, so that no traffic of another kind displaces a rollout that waits for its decision. */
     private record Group(boolean write, boolean open) {
         static Group of(Map.Entry<Long, ? extends Talk<?>> talk) {
-            return new Group(talk.getKey() >= FIRST_WRITE, talk.getValue().accepted != null);
+            return new Group(talk.getKey() >= Directive.FIRST_WRITE, talk.getValue().accepted != null);
         }
 
         int limit() {
@@ -157,7 +161,7 @@ public final class Participation<S> {
         Directive.Kind kind = directive.kind();
         if (kind != Directive.Kind.DRY_RUN) {
             Talk<S> talk = talk(directive.rollout());
-            boolean write = directive.rollout() >= FIRST_WRITE;
+            boolean write = directive.rollout() >= Directive.FIRST_WRITE;
             boolean abstains =
                     switch (kind) {
                         case PREPARE -> true;
@@ -198,18 +202,19 @@ public final class Participation<S> {
     }
 
     /** A supervisor has not applied the active state yet, so an earlier failure says nothing about it. */
-    private boolean waitsForRestart(Directive directive) {
+    private boolean waitsForRestart(Directive directive, Receipt result) {
         // This process started with the values that the rollback restores.
         if (restartNeed == RestartScope.ALL && directive.kind() == Directive.Kind.REVERT && !changedSinceStart)
             return false;
-        return directive.restarts().includes(restartNeed)
-                && (restartNeed == RestartScope.SUPERVISED
-                        || (failed.isEmpty() && vetoed.isEmpty() && refusal.isEmpty()));
+        RestartScope need =
+                restartNeed == RestartScope.PENDING && result.needsRestart() ? RestartScope.CHANGED : restartNeed;
+        return directive.restarts().includes(need)
+                && (need == RestartScope.SUPERVISED || result.kind() == Answer.Kind.APPLIED);
     }
 
     private List<Act<S>> prepare(Talk<S> talk, Directive directive, @Nullable S trial) {
         if (trial == null) return List.of();
-        if (refusesAll) return say(directive, Answer.Kind.REJECTED, refusal);
+        if (refusesAll) return abstain(directive, Answer.ALREADY_REJECTS + refusal);
         S accepted = talk.accepted;
         if (accepted != null && same.test(accepted, trial)) return say(directive, Answer.Kind.ACCEPTED, "");
         return List.of(new Act.Ask<>(directive, trial));
@@ -221,16 +226,22 @@ public final class Participation<S> {
         Talk<S> talk = talk(directive.rollout());
         if (talk.step != directive.step()) return List.of();
         talk.abstained = null;
-        if (!reason.isEmpty()) return say(directive, Answer.Kind.REJECTED, reason);
+        if (!reason.isEmpty()) return List.of(new Act.Say<>(reject(directive, reason)));
         talk.accepted = trial;
         talk.staged = false;
         return say(directive, Answer.Kind.ACCEPTED, "");
     }
 
+    /** Returns the vote against a proposal. If the application rejects its configuration for that reason already, it abstains. */
+    public Answer reject(Directive directive, String reason) {
+        return reason.equals(vetoed)
+                ? Answer.abstain(directive, Answer.ALREADY_REJECTS + reason)
+                : Answer.to(directive, Answer.Kind.REJECTED, reason);
+    }
+
     private List<Act<S>> stage(Talk<S> talk, Directive directive) {
         S accepted = talk.accepted;
-        if (accepted == null && talk.abstained != null)
-            return List.of(new Act.Say<>(Answer.abstain(directive, STARTING)));
+        if (accepted == null && talk.abstained != null) return abstain(directive, STARTING);
         if (accepted == null) return say(directive, Answer.Kind.FAILED, "nothing was accepted");
         return talk.staged ? say(directive, Answer.Kind.PREPARED, "") : List.of(new Act.Stage<>(directive, accepted));
     }
@@ -250,12 +261,37 @@ public final class Participation<S> {
         List<Act<S>> acts = new ArrayList<>();
         forget(talk, directive.rollout(), acts);
         talk.committed = true;
-        if (waitsForRestart(directive)) acts.addAll(requestRestart(talk, directive));
-        else if (!failed.isEmpty()) acts.addAll(say(directive, Answer.Kind.FAILED, failed));
-        else if (!refusal.isEmpty()) acts.addAll(say(directive, Answer.Kind.REJECTED, refusal));
-        else if (!vetoed.isEmpty()) acts.addAll(say(directive, Answer.Kind.REJECTED, vetoed));
-        else acts.addAll(say(directive, Answer.Kind.APPLIED, notInEffect));
+        acts.addAll(report(talk, directive));
         return acts;
+    }
+
+    private List<Act<S>> report(Talk<S> talk, Directive directive) {
+        Directive.Subject subject = directive.subject();
+        if (subject != null) talk.write = subject.write();
+        Receipt result = subject == null
+                ? describeLatestUpdate()
+                : receipts.find(subject.write()).orElseGet(this::describeMissingUpdate);
+        if (waitsForRestart(directive, result)) return requestRestart(talk, directive);
+        if (subject != null && subject.needsSwitch() && !result.switched())
+            return abstain(directive, Answer.NOT_SWITCHED);
+        if (refusesAll || (subject != null && receipts.isExcused(subject.write())))
+            return abstain(directive, Answer.ALREADY_REJECTS + result.detail());
+        return say(directive, result.kind(), result.detail());
+    }
+
+    private Receipt describeLatestUpdate() {
+        if (!failed.isEmpty()) return new Receipt(Answer.Kind.FAILED, failed, true, false);
+        String rejection = refusal.isEmpty() ? vetoed : refusal;
+        return rejection.isEmpty()
+                ? new Receipt(Answer.Kind.APPLIED, notInEffect, true, false)
+                : new Receipt(Answer.Kind.REJECTED, rejection, true, false);
+    }
+
+    /** No update has brought the write: it was refused as damaged, or the write changes nothing for this instance. */
+    private Receipt describeMissingUpdate() {
+        return refusal.isEmpty()
+                ? new Receipt(Answer.Kind.APPLIED, "", false, false)
+                : new Receipt(Answer.Kind.REJECTED, refusal, true, false);
     }
 
     private List<Act<S>> undo(Talk<S> talk, Directive directive) {
@@ -267,7 +303,7 @@ public final class Participation<S> {
         talk.former = null;
         String trouble = failed.isEmpty() ? vetoed : failed;
         // An abort always succeeds: before the switch, a rejection concerns a state unrelated to this rollout.
-        if (directive.kind() == Directive.Kind.REVERT && waitsForRestart(directive))
+        if (directive.kind() == Directive.Kind.REVERT && waitsForRestart(directive, describeLatestUpdate()))
             acts.addAll(requestRestart(talk, directive));
         else if (directive.kind() == Directive.Kind.ABORT || trouble.isEmpty())
             acts.addAll(say(directive, Answer.Kind.REVERTED, ""));
@@ -361,6 +397,26 @@ public final class Participation<S> {
         notInEffect = inactiveKeys;
     }
 
+    /**
+     * Issues the receipts of an update. For a rejection, call it before {@link #vetoed}.
+     *
+     * @param writes the open writes in the update. Those that an earlier update has brought keep their receipts
+     * @param whole whether the application was given all of the update, with no rejected value held back
+     */
+    public void issue(Collection<Long> writes, Receipt receipt, boolean whole) {
+        if (whole) receipts.withdrawExcused();
+        receipts.issue(
+                writes,
+                receipt,
+                receipt.kind() == Answer.Kind.REJECTED && receipt.detail().equals(vetoed));
+    }
+
+    /** Forgets the receipts of the writes that are decided, and the states before them. Call it after each update that lists its open writes. */
+    public void retain(Set<Long> openWrites) {
+        receipts.retain(openWrites);
+        for (Talk<S> talk : talks.values()) if (talk.committed && !openWrites.contains(talk.write)) talk.former = null;
+    }
+
     private Talk<S> talk(long rollout) {
         Talk<S> talk = talks.get(rollout);
         if (talk != null) return talk;
@@ -377,5 +433,9 @@ public final class Participation<S> {
 
     private List<Act<S>> say(Directive directive, Answer.Kind kind, String reason) {
         return List.of(new Act.Say<>(Answer.to(directive, kind, reason)));
+    }
+
+    private List<Act<S>> abstain(Directive directive, String cause) {
+        return List.of(new Act.Say<>(Answer.abstain(directive, cause)));
     }
 }

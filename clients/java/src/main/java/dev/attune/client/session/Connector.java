@@ -38,6 +38,9 @@ public interface Connector {
         /** Reports that the node understands notes on what a restart left unchecked. Called before any message, or never. */
         default void takesOutcomes() {}
 
+        /** Reports that the node supports receipts. */
+        default void takesReceipts() {}
+
         /** Returns whether handling the latest message may run application code, which could block. */
         default boolean mayBlock() {
             return true;

@@ -46,6 +46,7 @@ final class Link implements Connector.Receiver {
     private volatile boolean restarts;
     private volatile boolean baselines;
     private volatile boolean outcomes;
+    private volatile boolean receipts;
     private volatile List<String> predecessors = List.of();
     private volatile String nodeId = "";
     private volatile OptionalLong staleSinceNanos = OptionalLong.empty();
@@ -173,6 +174,15 @@ final class Link implements Connector.Receiver {
 
     boolean supportsOutcomes() {
         return outcomes;
+    }
+
+    @Override
+    public void takesReceipts() {
+        receipts = true;
+    }
+
+    boolean supportsReceipts() {
+        return receipts;
     }
 
     boolean supportsBaselines() {

@@ -73,6 +73,12 @@ public abstract class Stream {
         return on != null && on.supportsOutcomes();
     }
 
+    /** Returns whether the node that the stream is open on supports receipts. */
+    protected final boolean supportsReceipts() {
+        Link on = openOn;
+        return on != null && on.supportsReceipts();
+    }
+
     /** Returns whether the stream can continue in a restored cluster, whose revisions may be lower. */
     protected boolean survivesRestore() {
         return false;

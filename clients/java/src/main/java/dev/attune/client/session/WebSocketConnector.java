@@ -94,6 +94,7 @@ public final class WebSocketConnector implements Connector {
             if (SessionProtocol.hasRestarts(socket.subprotocol())) receiver.takesRestarts();
             if (SessionProtocol.hasDryRuns(socket.subprotocol())) receiver.takesBaselines();
             if (SessionProtocol.hasOutcomes(socket.subprotocol())) receiver.takesOutcomes();
+            if (SessionProtocol.hasReceipts(socket.subprotocol())) receiver.takesReceipts();
             connected.complete(new Outbound(socket));
             socket.listen();
         } catch (IOException | RuntimeException | Error e) {

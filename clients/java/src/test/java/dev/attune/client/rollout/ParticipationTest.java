@@ -159,7 +159,7 @@ final class ParticipationTest {
     }
 
     private void acceptWrite(long index) {
-        Directive prepare = new Directive(Directive.Kind.PREPARE, Participation.FIRST_WRITE + index, 1, 5);
+        Directive prepare = new Directive(Directive.Kind.PREPARE, Directive.FIRST_WRITE + index, 1, 5);
         State trial = state(index, 100 + index, "write");
         one.directed(prepare, trial);
         one.voted(prepare, trial, "");
@@ -195,7 +195,7 @@ final class ParticipationTest {
         assertThat(one.abstainWhileStarting(directive(Directive.Kind.PREPARE, 2))
                         .flatMap(Answer::findAbstention))
                 .contains("it is still starting");
-        assertThat(one.abstainWhileStarting(new Directive(Directive.Kind.COMMIT, Participation.FIRST_WRITE, 2, 5)))
+        assertThat(one.abstainWhileStarting(new Directive(Directive.Kind.COMMIT, Directive.FIRST_WRITE, 2, 5)))
                 .isPresent();
 
         assertThat(one.abstainWhileStarting(directive(Directive.Kind.COMMIT, 3)))

@@ -1,5 +1,6 @@
 package dev.attune.config.release;
 
+import dev.attune.model.rollout.Directive;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import java.util.Collections;
@@ -19,7 +20,7 @@ import java.util.function.LongUnaryOperator;
  */
 public record RolloutLock(long rollout, long release, long former, Cohort cohort, Map<Long, Long> copies) {
     /** The numbers of checked writes start here. Those of rollouts count from 1. */
-    public static final long FIRST_WRITE = 1L << 40;
+    public static final long FIRST_WRITE = Directive.FIRST_WRITE;
 
     /** Creates the lock of a file that has no other version. */
     public RolloutLock(long rollout, long release, long former, Cohort cohort) {

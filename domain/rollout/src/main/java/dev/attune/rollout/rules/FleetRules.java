@@ -48,7 +48,7 @@ public final class FleetRules {
     public static final long RECONNECTION_MILLIS = 8_000;
 
     /** The cause with which a node abstains for a process that started with a release, or that the release does not affect. */
-    public static final String NOT_SWITCHED = "it did not switch to this release while it ran";
+    public static final String NOT_SWITCHED = Answer.NOT_SWITCHED;
 
     private static final String STOPPED = "it shut down; the rollout goes on without it";
 

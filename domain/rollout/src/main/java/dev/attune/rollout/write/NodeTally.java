@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The responses of one node's instances in the current step of a round. It travels between versions, so its fields must stay compatible.
@@ -51,8 +52,9 @@ public record NodeTally(
      * Adds up the tallies of several nodes. An instance that has moved counts on its new node.
      *
      * @param unresponsive placeholders for the instances on nodes that have not responded
+     * @param mayRead whether the silence of an application counts
      */
-    static FleetTally sum(Collection<NodeTally> nodes, List<Response> unresponsive) {
+    static FleetTally sum(Collection<NodeTally> nodes, List<Response> unresponsive, Predicate<String> mayRead) {
         Map<String, Integer> agreed = new TreeMap<>();
         List<Response> others = new ArrayList<>(unresponsive);
         int inactive = 0;
@@ -66,6 +68,7 @@ public record NodeTally(
             for (Response each : node.others)
                 if (!each.state().hasNotResponded() || !moved.contains(each.instance())) others.add(each);
         }
+        others.removeIf(each -> each.state().hasNotResponded() && !mayRead.test(each.application()));
         others.sort(Comparator.comparing(Response::instance));
         return new FleetTally(agreed, others, inactive, example);
     }

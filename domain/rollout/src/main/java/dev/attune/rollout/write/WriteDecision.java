@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,9 @@ public final class WriteDecision {
     private final Map<String, Set<String>> expected = new TreeMap<>();
     private final Map<String, Long> firstVoteMillis = new TreeMap<>();
     private final Set<String> seen;
+    private final Predicate<String> reads;
+    // The results of that test, which reads the store.
+    private final Map<String, Boolean> readers = new TreeMap<>();
     private Set<String> announced = Set.of();
     // Null until the write is published.
     private @Nullable Set<String> voted;
@@ -41,11 +45,18 @@ public final class WriteDecision {
     /**
      * @param seen collects the applications that were asked or announced. All attempts of a write share it, so that the last one names
      *     those that have become unreachable
+     * @param reads whether an application reads a written file. It is asked only about those that the write would wait for or name
      */
-    public WriteDecision(WriteTimeouts timeouts, Set<String> seen, long nowMillis) {
+    public WriteDecision(WriteTimeouts timeouts, Set<String> seen, Predicate<String> reads, long nowMillis) {
+        this.reads = reads;
         this.seen = seen;
         this.timeouts = timeouts;
         this.startMillis = nowMillis;
+    }
+
+    /** Creates the decision of a write that every application in its scope reads. */
+    public WriteDecision(WriteTimeouts timeouts, Set<String> seen, long nowMillis) {
+        this(timeouts, seen, any -> true, nowMillis);
     }
 
     /** Records the roster. Call it first, and again while the vote lasts: the instances of a node that has failed connect to the others. */
@@ -111,6 +122,8 @@ public final class WriteDecision {
             return Optional.empty();
 
         Set<String> silent = FleetRules.listUnvoted(votes, State::hasNotResponded);
+        // The next sum leaves out those that do not read the files.
+        if (silent.removeIf(each -> !isReader(each))) return judgeVotes(sum(), nowMillis);
         Set<String> reconnecting = listReconnecting(votes);
         seen.addAll(reconnecting);
         boolean awaitsFirst = !silent.isEmpty() || (!reconnecting.isEmpty() && waited < FleetRules.RECONNECTION_MILLIS);
@@ -124,7 +137,8 @@ public final class WriteDecision {
                     Kind.REFUSE,
                     "no instance voted in time; "
                             + votes.describeSilence(silent::contains).orElseThrow()
-                            + ". To publish without a vote, use --strategy immediate.",
+                            + ". Stop or restart what hangs, or use --emergency to go on with the other votes."
+                            + " To publish without a vote, use --strategy immediate.",
                     votes);
         return conclude(Kind.PUBLISH, describeUnchecked(votes, removePresent(new TreeSet<>(seen), votes)), votes);
     }
@@ -169,7 +183,12 @@ public final class WriteDecision {
         tallies.values().forEach(each -> applications.removeAll(each.unaffected()));
         applications.removeAll(votes.agreed().keySet());
         applications.removeAll(votes.listApplications(any -> true));
+        applications.removeIf(each -> !isReader(each));
         return applications;
+    }
+
+    private boolean isReader(String application) {
+        return readers.computeIfAbsent(application, reads::test);
     }
 
     private FleetTally sum() {
@@ -179,7 +198,7 @@ public final class WriteDecision {
             for (String each : applications)
                 unresponsive.add(new Response(each, "the instances on node " + node, State.AWAITED, ""));
         });
-        return NodeTally.sum(tallies.values(), unresponsive);
+        return NodeTally.sum(tallies.values(), unresponsive, each -> readers.getOrDefault(each, true));
     }
 
     private static Optional<WriteVerdict> conclude(Kind kind, String reason, FleetTally tally) {

@@ -1,13 +1,16 @@
 package dev.attune.server.session;
 
+import dev.attune.model.session.RecentProposals;
 import dev.attune.model.session.ServerFrame;
 import dev.attune.model.session.ServerFrameCodec;
+import dev.attune.model.session.UpdateHeader;
 import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionSink;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSink;
+import java.lang.ref.SoftReference;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,10 @@ final class Feed implements WatchSink, SubscriptionSink {
     private final Runnable ended;
     private final AtomicLong credit;
     private final byte[] eventsHead;
+    // These two are used only by the subscription, which offers one message at a time. Proposals are outside the memory
+    // budget.
+    private final RecentProposals<SoftReference<SharedUpdate>> proposals = new RecentProposals<>();
+    private boolean betweenSteps;
     private volatile boolean refused;
     private volatile boolean closed;
     private volatile @Nullable Source source;
@@ -96,9 +103,7 @@ final class Feed implements WatchSink, SubscriptionSink {
         }
         if (refuses(() -> bodyOf(message))) return false;
         if (message instanceof WatchEvents events) {
-            byte[] body = events.encoded().unsafeArray();
-            credit.addAndGet(-body.length);
-            outbox.add(eventsHead, body);
+            send(eventsHead, bodyOf(events));
         } else if (message instanceof WatchMessage.Progress progress) {
             outbox.add(ServerFrameCodec.encode(new ServerFrame.Progress(id, progress.revision())));
         }
@@ -113,16 +118,37 @@ final class Feed implements WatchSink, SubscriptionSink {
             outbox.add(ServerFrameCodec.encode(new ServerFrame.Cancelled(id, over.code(), over.message(), 0)));
             return true;
         }
+        if (message instanceof SubscriptionMessage.Step step) return offerStep(step);
         if (refuses(() -> bodyOf(message))) return false;
-        if (message instanceof SharedUpdate update) {
-            byte[] body = update.encoded().unsafeArray();
-            credit.addAndGet(-body.length);
-            outbox.add(ServerFrameCodec.configHead(id), body);
-        } else if (message instanceof SubscriptionMessage.Directed directed) {
-            byte[] body = bodyOf(directed);
-            credit.addAndGet(-body.length);
-            outbox.add(ServerFrameCodec.directedHead(id, directed.directive()), body);
+        if (message instanceof SubscriptionMessage.Directed directed) {
+            SharedUpdate proposal = directed.update();
+            proposals.record(directed.directive(), proposal == null ? null : new SoftReference<>(proposal));
+            send(ServerFrameCodec.directedHead(id, directed.directive()), bodyOf(directed));
+        } else {
+            send(ServerFrameCodec.configHead(id, null), bodyOf(message));
         }
         return true;
+    }
+
+    private boolean offerStep(SubscriptionMessage.Step step) {
+        SharedUpdate update = step.update();
+        boolean proposed = proposals
+                .find(step.lock())
+                .map(SoftReference::get)
+                .filter(update::repeats)
+                .isPresent();
+        Supplier<byte[]> body = () -> proposed ? RecentProposals.encodeRevisions(update.update()) : bodyOf(update);
+        if (!betweenSteps && refuses(body)) return false;
+        betweenSteps = step.partial();
+        send(
+                ServerFrameCodec.configHead(
+                        id, new UpdateHeader(step.openWrites(), step.partial(), proposed ? step.lock() : 0)),
+                body.get());
+        return true;
+    }
+
+    private void send(byte[] head, byte[] body) {
+        credit.addAndGet(-body.length);
+        outbox.add(head, body);
     }
 }

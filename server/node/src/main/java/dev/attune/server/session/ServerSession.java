@@ -9,6 +9,7 @@ import dev.attune.http.memory.RequestMemory;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.model.rollout.RestartScope;
@@ -40,6 +41,7 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.internal.http.WebSocketInternal;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -48,6 +50,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -255,7 +258,8 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void publish(ClientFrame.Publish frame) {
         notices.countWrite();
-        startFileCall(frame.id(), () -> startPublishing(frame).thenApply(done -> released(frame.id(), done)));
+        startFileCall(frame.id(), () -> startPublishing(frame)
+                .thenCompose(done -> released(frame.id(), frame.file(), done, List.of())));
     }
 
     /**
@@ -276,16 +280,16 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void rollBack(ClientFrame.RollBack frame) {
-        startFileCall(frame.id(), () -> onWorker(() -> awaitOutcome(
-                        frame.id(),
-                        services.files()
-                                .publisher()
-                                .rollback(
-                                        principal,
-                                        frame.file(),
-                                        frame.release(),
-                                        new WriteOptions(frame.message(), frame.base()))))
-                .thenApply(done -> released(frame.id(), done)));
+        PublishService publisher = services.files().publisher();
+        WriteOptions options = new WriteOptions(frame.message(), frame.base());
+        startFileCall(frame.id(), () -> onWorker(() -> {
+                    List<String> warnings = sendsWarnings()
+                            ? publisher.previewRollback(principal, frame.file(), frame.release(), true, options)
+                            : List.of();
+                    PublishResult done = publisher.rollback(principal, frame.file(), frame.release(), options);
+                    return released(frame.id(), frame.file(), awaitOutcome(frame.id(), done), warnings);
+                })
+                .thenCompose(Function.identity()));
     }
 
     /**
@@ -338,8 +342,24 @@ final class ServerSession implements ClientFrame.Handler {
         });
     }
 
-    private static byte[] released(long id, PublishResult done) {
-        return ServerFrameCodec.encode(new ServerFrame.Released(id, done.revision(), done.created(), done.release()));
+    /** Completes with the response to a write. It takes a thread only if the warnings need the store. */
+    private CompletableFuture<byte[]> released(
+            long id, Coordinate file, PublishResult done, List<String> earlierWarnings) {
+        Function<List<String>, byte[]> encode = warnings -> ServerFrameCodec.encode(
+                new ServerFrame.Released(id, done.revision(), done.created(), done.release(), warnings));
+        if (!sendsWarnings()) return CompletableFuture.completedFuture(encode.apply(List.of()));
+        return services.files()
+                .publisher()
+                .findWarnings(principal, file, done, services.workers())
+                .thenApply(found -> encode.apply(Stream.concat(
+                                Stream.of(done.delivery().warning()),
+                                Stream.concat(earlierWarnings.stream(), found.stream()))
+                        .filter(each -> !each.isEmpty())
+                        .toList()));
+    }
+
+    private boolean sendsWarnings() {
+        return SessionProtocol.hasReceipts(socket.subProtocol());
     }
 
     private void call(long id, Supplier<CompletableFuture<CommandResult>> start) {
@@ -440,7 +460,9 @@ final class ServerSession implements ClientFrame.Handler {
                     Set.copyOf(frame.files()),
                     frame.asWritten(),
                     frame.resumeAfterRevision(),
-                    SessionProtocol.hasKeyStatus(socket.subProtocol()));
+                    SessionProtocol.hasKeyStatus(socket.subProtocol()),
+                    frame.votes() && SessionProtocol.hasReceipts(socket.subProtocol()),
+                    frame.openWrites());
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, criteria);
             InstanceRegistry instances = services.fleet().instances();
@@ -452,7 +474,7 @@ final class ServerSession implements ClientFrame.Handler {
                     frame.votes() && !observes ? services.fleet().voters().with(findTraits(frame)) : Voters.NONE;
             Reservation waiting = services.memory().subscriptions().reservation();
             waiting.resize(criteria.estimateBytes());
-            SessionInstance one = new SessionInstance(spec, entry, waiting, observes);
+            SessionInstance one = new SessionInstance(spec, entry, waiting, observes, criteria.receipts());
             present.put(frame.id(), one);
             boolean knowsRestarts = SessionProtocol.hasRestarts(socket.subProtocol());
             boolean knowsDryRuns = SessionProtocol.hasDryRuns(socket.subProtocol());

@@ -7,7 +7,6 @@ import dev.attune.model.session.ClientFrame;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.rollouts.VoterConnection;
 import dev.attune.services.rollouts.Voters;
-import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.services.subscribe.SubscriptionSink;
 import java.util.function.Function;
@@ -26,12 +25,13 @@ final class SessionInstance {
     private volatile boolean hasFiles;
     private boolean failedToStart;
 
-    SessionInstance(InstanceSpec spec, InstanceRegistry.Entry entry, Reservation waiting, boolean observes) {
+    SessionInstance(
+            InstanceSpec spec, InstanceRegistry.Entry entry, Reservation waiting, boolean observes, boolean receipts) {
         this.observes = observes;
         this.waiting = waiting;
         this.spec = spec;
         this.entry = entry;
-        this.voter = new VoterConnection(entry);
+        this.voter = new VoterConnection(entry, receipts);
     }
 
     InstanceSpec spec() {
@@ -45,7 +45,9 @@ final class SessionInstance {
             boolean knowsRestarts) {
         if (closed) return;
         SubscriptionSink sink = message -> {
-            if (message instanceof SharedUpdate sent && !sent.update().files().isEmpty()) hasFiles = true;
+            if (message.findDelivered()
+                    .filter(sent -> !sent.update().files().isEmpty())
+                    .isPresent()) hasFiles = true;
             return feed.offer(message);
         };
         SubscriptionService.Subscription started = voter.start(subscribe, sink, subscription -> {

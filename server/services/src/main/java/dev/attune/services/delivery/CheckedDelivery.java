@@ -146,7 +146,11 @@ public final class CheckedDelivery implements InstanceDelivery {
                 scope,
                 proposal,
                 plan.restarts().scope(),
-                now -> new WriteDecision(chooseTimeouts(order, plan), view.seenApplications(), now))) {
+                now -> new WriteDecision(
+                        chooseTimeouts(order, plan),
+                        view.seenApplications(),
+                        new FileReaders(store, proposal.listFiles())::includes,
+                        now))) {
             return run.apply(new CheckedWrite(parts, view, order, plan, poll));
         } finally {
             done.complete(true);
@@ -176,7 +180,11 @@ public final class CheckedDelivery implements InstanceDelivery {
                     new InstanceScope(environment, ""),
                     proposal,
                     RestartScope.NONE,
-                    now -> new WriteDecision(WriteTimeouts.DRY_RUN, new HashSet<>(), now))) {
+                    now -> new WriteDecision(
+                            WriteTimeouts.DRY_RUN,
+                            new HashSet<>(),
+                            new FileReaders(store, proposal.listFiles())::includes,
+                            now))) {
                 FleetTally votes = poll.voteOnDryRun(revision).tally();
                 return new DryRunTally(votes, poll.listForecasts(), listUnchecked(proposal, votes)).toVote();
             }

@@ -84,7 +84,9 @@ public record DeliveryStatus(
 
     /** Waits like {@link #awaitEnd}, but returns an open status when this time or that of the caller is over. */
     public DeliveryStatus await(long millis) {
-        return open == null ? this : open.end.apply(millis);
+        if (open == null) return this;
+        DeliveryStatus later = open.end.apply(millis);
+        return votes == null ? later : later.afterVote(votes, warning);
     }
 
     /** Returns the failure that names the rollout of an undecided write. */

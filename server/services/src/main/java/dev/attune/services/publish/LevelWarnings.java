@@ -20,18 +20,28 @@ import java.util.Optional;
 
 /** Describes what a higher compatibility level would have refused or changed in a new release. Thread-safe; blocks. */
 record LevelWarnings(CompatibilityLevel level, FileService files) {
-    List<String> find(Principal caller, Coordinate file, Release release) {
-        boolean tags = !level.enables(CompatibilityLevel.Behavior.YAML_TAGS_REFUSED)
+    /** Returns false if {@link #find} would return nothing. Does not block. */
+    boolean mayApply(Release release) {
+        return mayHaveTags(release) || mayExposeSecrets(release);
+    }
+
+    private boolean mayHaveTags(Release release) {
+        return !level.enables(CompatibilityLevel.Behavior.YAML_TAGS_REFUSED)
                 && YamlTags.mayHaveInvalid(release.text().toUtf8());
-        boolean secrets =
-                !level.enables(CompatibilityLevel.Behavior.REPLACED_SECRETS_ENCRYPTED) && release.parent() > 0;
+    }
+
+    private boolean mayExposeSecrets(Release release) {
+        return !level.enables(CompatibilityLevel.Behavior.REPLACED_SECRETS_ENCRYPTED) && release.parent() > 0;
+    }
+
+    List<String> find(Principal caller, Coordinate file, Release release) {
         List<String> warnings = new ArrayList<>();
         try {
-            if (tags)
+            if (mayHaveTags(release))
                 YamlTags.findInvalid(parse(file, read(caller, file, release, release.number())))
                         .ifPresent(tag ->
                                 warnings.add(tag.toFailure().getMessage() + "; compatibility level 3 refuses it"));
-            if (secrets) findExposed(caller, file, release).ifPresent(warnings::add);
+            if (mayExposeSecrets(release)) findExposed(caller, file, release).ifPresent(warnings::add);
         } catch (AttuneException e) {
             // The write has succeeded, so a release that cannot be read costs only the warning.
         }

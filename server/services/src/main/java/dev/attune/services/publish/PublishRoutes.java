@@ -22,6 +22,7 @@ import dev.attune.services.files.FileRoutes;
 import dev.attune.services.files.FileService;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.PublishResult;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -153,11 +154,13 @@ public final class PublishRoutes implements Routes {
         long to = request.query("to").isPresent() ? request.queryLong("to", 0) : 0;
         if (to < 1) throw FileRequests.invalid("to: missing (expected: the number of a release)");
         Coordinate file = FileRequests.coordinate(request);
-        Optional<String> warning = publisher.checkRollback(request.principal(), file, to, FileRequests.force(request));
         WriteOptions options = readOptions(request);
-        Optional<String> effect = publisher.describeRollback(request.principal(), file, to, options);
+        List<String> warnings =
+                publisher.previewRollback(request.principal(), file, to, FileRequests.force(request), options);
         PublishResult done = publisher.rollback(request.principal(), file, to, options);
-        return published(done).warning(warning).warning(effect).warning(findStaleReferences(request, done));
+        Reply reply = published(done);
+        for (String warning : warnings) reply = reply.warning(Optional.of(warning));
+        return reply.warning(findStaleReferences(request, done));
     }
 
     private Reply delete(Request request) {

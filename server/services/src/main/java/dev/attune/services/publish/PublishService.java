@@ -1,5 +1,6 @@
 package dev.attune.services.publish;
 
+import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.edit.KeyEdit;
@@ -27,7 +28,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,12 +159,30 @@ public final class PublishService {
         return new DependencyCheck(store, file, force).checkDeletion();
     }
 
-    /** Returns what the gate says about a rollback, such as the secrets that it changes. */
-    Optional<String> describeRollback(Principal caller, Coordinate file, long number, WriteOptions options) {
+    /** Returns the warnings of a rollback: the imports that it lacks (see {@link DependencyCheck}), and the secrets that it changes. */
+    public List<String> previewRollback(
+            Principal caller, Coordinate file, long number, boolean force, WriteOptions options) {
         caller.require(file, Verb.ROLLBACK);
-        return pipeline.describeRollbacks(
+        Optional<String> imports = new DependencyCheck(store, file, force).checkRollback(number);
+        Optional<String> effect = pipeline.describeRollbacks(
                 List.of(new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number)),
                 options.toMetadata(caller, file, clock));
+        return Stream.concat(imports.stream(), effect.stream()).toList();
+    }
+
+    /** Completes with the warnings about the content of the caller's release. It uses {@code worker} only if they need the store. */
+    public CompletableFuture<List<String>> findWarnings(
+            Principal caller, Coordinate file, PublishResult done, Executor worker) {
+        caller.require(Permission.KNOWN);
+        if (!new LevelWarnings(store.compatibilityLevel(), files).mayApply(done.release())
+                && !SecretSyntax.mayHaveEncrypted(done.release().text()))
+            return CompletableFuture.completedFuture(List.of());
+        return CompletableFuture.supplyAsync(
+                () -> Stream.concat(
+                                findLevelWarnings(caller, file, done).stream(),
+                                findStaleReferences(caller, file, done).stream())
+                        .toList(),
+                worker);
     }
 
     /** Returns a warning that names the files whose references still have a secret that this release has replaced. */
@@ -168,12 +190,6 @@ public final class PublishService {
         Release release = done.release();
         if (!done.created() || !SecretSyntax.mayHaveEncrypted(release.text())) return Optional.empty();
         return StaleReferences.describe(store, caller, file, release.parent(), release.number());
-    }
-
-    /** Returns the warning for a rollback; see {@link DependencyCheck}. */
-    Optional<String> checkRollback(Principal caller, Coordinate file, long number, boolean force) {
-        caller.require(file, Verb.ROLLBACK);
-        return new DependencyCheck(store, file, force).checkRollback(number);
     }
 
     /** Encrypts the secrets of an application again with the node's first key, in the files that the caller administers. Returns the new releases. */

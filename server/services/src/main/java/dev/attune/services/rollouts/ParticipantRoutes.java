@@ -90,7 +90,10 @@ public final class ParticipantRoutes implements Routes {
         var subscribe = subscriptions.subscribe(caller, new SubscriptionService.Criteria(spec, files, false, 0));
         return Reply.events(stream -> {
                     InstanceRegistry.Entry entry = instances.joined(caller, spec, files, true);
-                    serve(stream, new Participant(caller.name(), spec, entry, new VoterConnection(entry)), subscribe);
+                    serve(
+                            stream,
+                            new Participant(caller.name(), spec, entry, new VoterConnection(entry, false)),
+                            subscribe);
                 })
                 .now();
     }

@@ -162,7 +162,7 @@ final class RolloutAgent {
             settle.run();
         });
         boolean needsSwitch = FleetRules.needsSwitch(rollout.record().plan(), target.progress(), directive);
-        seat.subscription.direct(new OwedDirective(directive, null, needsSwitch ? abstain : null, null));
+        seat.subscription.direct(new OwedDirective(directive, needsSwitch ? abstain : null));
     }
 
     private void write(List<InstanceWrite> batch) {

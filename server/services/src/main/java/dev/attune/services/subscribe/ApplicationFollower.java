@@ -149,7 +149,7 @@ final class ApplicationFollower {
         lane.execute(() -> {
             View view = views.get(subscriber.key);
             if (view != null && subscriber.started && subscriber.behind && isWorthOffering(view, subscriber))
-                subscriber.serve(() -> subscriber.catchUp(view.complete(state, subscriber)));
+                subscriber.serve(() -> view.catchUp(state, subscriber, 0));
             direct(subscriber);
         });
     }
@@ -220,6 +220,10 @@ final class ApplicationFollower {
         }
         Optional<SharedUpdate> update = view.afterProposal(files, subscriber);
         if (update.isEmpty()) return subscriber.skip(due);
+        if (due.unsupported() != null) {
+            due.unsupported().run();
+            return true;
+        }
         return subscriber.send(new SubscriptionMessage.Directed(due.directive(), update.get(), null));
     }
 
@@ -314,7 +318,7 @@ final class ApplicationFollower {
         watch = started;
         box.fedBy(started);
         pendingFiles.clear();
-        for (View view : views.values()) view.sendChanges(state, state.names(), before, 0);
+        for (View view : views.values()) view.catchUpAll(state, before);
         directOwed();
         admit(batch, loaded.revision(), loaded.linearizable());
         admitArrived();
@@ -383,13 +387,13 @@ final class ApplicationFollower {
         subscriber.started = true;
         subscriber.serve(() -> {
             if (subscriber.resumeAfter > 0) {
-                view.since(state, subscriber, subscriber.resumeAfter).ifPresent(subscriber::send);
+                view.catchUp(state, subscriber, subscriber.resumeAfter);
                 return;
             }
             subscriber.startRevision = state.revision();
-            SharedUpdate complete = view.complete(state, subscriber);
+            SharedUpdate complete = view.complete(state, state.selection(subscriber.instance));
             recent.add(state, subscriber, complete);
-            subscriber.send(complete);
+            view.send(state, subscriber, complete, 0);
         });
         direct(subscriber);
     }

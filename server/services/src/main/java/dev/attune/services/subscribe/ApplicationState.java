@@ -12,6 +12,7 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +46,7 @@ final class ApplicationState {
     /** Files whose release differs between instances. */
     private final Map<Coordinate, Pointer> gray = new HashMap<>();
     /** Files that a rollout has locked. */
-    private final Map<Coordinate, Pointer> held = new HashMap<>();
+    private final Map<Coordinate, LockedFile> held = new HashMap<>();
 
     private final FileCache cache;
     private long revision;
@@ -154,7 +156,7 @@ final class ApplicationState {
         if (entry.pointer == null || entry.pointer.isSameForAll()) gray.remove(entry.file);
         else gray.put(entry.file, entry.pointer);
         if (entry.pointer == null || entry.pointer.hold() == null) held.remove(entry.file);
-        else held.put(entry.file, entry.pointer);
+        else held.put(entry.file, new LockedFile(entry, entry.pointer));
     }
 
     /** Counts every file that is not among {@code present} as deleted at {@code at}. */
@@ -233,8 +235,10 @@ final class ApplicationState {
 
     private CanarySelection selectLocked(InstanceSpec instance, long lock, BiFunction<RolloutLock, Long, Long> side) {
         Map<Coordinate, Long> chosen = new HashMap<>(selection(instance).releases());
-        held.forEach((file, pointer) -> pointer.findLock(lock)
-                .ifPresent(found -> chosen.put(file, side.apply(found, pointer.releaseFor(instance)))));
+        held.forEach((file, locked) -> locked.pointer()
+                .findLock(lock)
+                .ifPresent(found ->
+                        chosen.put(file, side.apply(found, locked.pointer().releaseFor(instance)))));
         return new CanarySelection(chosen);
     }
 
@@ -247,10 +251,28 @@ final class ApplicationState {
         return 0;
     }
 
+    /** Returns the undecided writes of the files that a view reads or imports. */
+    UndecidedWrites findUndecided(ViewKey view, CanarySelection selection) {
+        List<LockedFile> read = new ArrayList<>();
+        Set<FileName> seen = new HashSet<>();
+        List<String> roots = new ArrayList<>(held.isEmpty() ? Set.of() : importers);
+        for (Coordinate each : held.keySet()) if (each.application().equals(application)) roots.add(each.file());
+        for (String name : roots)
+            if (view.sees(name))
+                anyVisible(view, new FileName(application, name), seen, entry -> {
+                    LockedFile locked = held.get(entry.file);
+                    if (locked != null) read.add(locked);
+                    return false;
+                });
+        read.sort(Comparator.comparingLong(each -> each.entry().revision));
+        return new UndecidedWrites(read, selection);
+    }
+
     /** Returns the write or rollout whose step has led to this entry; 0 if it holds no lock. */
     long findMover(Entry next) {
         if (next.pointer == null) return 0;
-        Pointer last = held.get(next.file);
+        LockedFile locked = held.get(next.file);
+        Pointer last = locked == null ? null : locked.pointer();
         for (RolloutLock each : next.pointer.locks()) {
             RolloutLock old =
                     last == null ? null : last.findLock(each.rollout()).orElse(null);
@@ -266,8 +288,9 @@ final class ApplicationState {
     /** Returns whether another change is in progress in a file with this lock, or was merged into its candidate. */
     boolean sharesFile(long lock) {
         return held.entrySet().stream().anyMatch(each -> each.getValue()
+                .pointer()
                 .findLock(lock)
-                .filter(own -> each.getValue().second() != null || isMerged(each.getKey(), own.release()))
+                .filter(own -> each.getValue().pointer().second() != null || isMerged(each.getKey(), own.release()))
                 .isPresent());
     }
 
@@ -341,7 +364,9 @@ final class ApplicationState {
     Optional<ConfigUpdate> changes(ViewKey view, CanarySelection selection, Collection<String> among, long earlier) {
         TreeSet<String> changed = new TreeSet<>();
         for (String name : among)
-            if (view.sees(name) && affected(view, new FileName(application, name), earlier, new HashSet<>()))
+            if (view.sees(name)
+                    && anyVisible(
+                            view, new FileName(application, name), new HashSet<>(), entry -> entry.revision > earlier))
                 changed.add(name);
         if (changed.isEmpty()) return Optional.empty();
         Contents all = contents(view, selection);
@@ -359,18 +384,18 @@ final class ApplicationState {
     }
 
     /**
-     * Returns whether a change after {@code earlier} is visible: one in the overlay that supplies the file, in an
+     * Returns whether an entry whose changes are visible passes a test: one in the overlay that supplies the file, in an
      * overlay with higher precedence, or in the file's imports.
      */
-    private boolean affected(ViewKey view, FileName name, long earlier, Set<FileName> seen) {
+    private boolean anyVisible(ViewKey view, FileName name, Set<FileName> seen, Predicate<Entry> test) {
         if (!seen.add(name)) return false;
         for (String cluster : view.clusters()) {
             Entry entry = entry(name, cluster);
             if (entry == null) continue;
-            if (entry.revision > earlier) return true;
+            if (test.test(entry)) return true;
             if (entry.pointer == null) continue;
             for (Loaded each : entry.releases.values())
-                for (FileName below : each.imports()) if (affected(view, below, earlier, seen)) return true;
+                for (FileName below : each.imports()) if (anyVisible(view, below, seen, test)) return true;
             if (!entry.mayBeMissing()) return false;
         }
         return false;

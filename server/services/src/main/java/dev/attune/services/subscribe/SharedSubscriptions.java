@@ -149,9 +149,10 @@ public final class SharedSubscriptions implements SubscriptionService {
     }
 
     private void auditSecrets(Principal caller, SubscriptionMessage message) {
-        SubscriptionMessage update =
-                message instanceof SubscriptionMessage.Directed directed ? directed.update() : message;
-        if (update instanceof SharedUpdate shared) secretReads.recordIfEnabled(caller, shared.secretReads());
+        SharedUpdate update = message instanceof SubscriptionMessage.Directed directed
+                ? directed.update()
+                : message.findDelivered().orElse(null);
+        if (update != null) secretReads.recordIfEnabled(caller, update.secretReads());
     }
 
     private Subscription start(Criteria criteria, ViewKey key, SubscriptionSink sink) {
@@ -173,8 +174,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         });
         ApplicationFollower follower = shared.follower;
         Reservation held = count(criteria.estimateBytes());
-        Subscriber subscriber =
-                new Subscriber(key, spec, criteria.resumeAfterRevision(), sink, follower, () -> leave(application));
+        Subscriber subscriber = new Subscriber(key, criteria, sink, follower, () -> leave(application));
         // Queued work retains a closed subscriber.
         shared.admission
                 .admit(subscriber, follower)

@@ -11,6 +11,7 @@ import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
 import dev.attune.services.secrets.SecretRead;
 import dev.attune.services.secrets.Secrets;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ public final class SharedUpdate implements SubscriptionMessage {
     private final Set<String> maskedFiles;
     private volatile @Nullable Bytes encoded;
     private volatile @Nullable Bytes text;
+    private volatile @Nullable WeakReference<SharedUpdate> sameProposal;
 
     public SharedUpdate(ConfigUpdate update) {
         this(update, List.of(), Set.of());
@@ -73,6 +75,19 @@ public final class SharedUpdate implements SubscriptionMessage {
             encoded = bytes;
         }
         return bytes;
+    }
+
+    /** Returns whether this update differs from a proposal only in its revisions. Subscribers that share both share the comparison. */
+    public boolean repeats(SharedUpdate proposal) {
+        WeakReference<SharedUpdate> known = sameProposal;
+        if (known != null && known.refersTo(proposal)) return true;
+        List<FileContent> proposed = proposal.update.files();
+        if (update.complete()
+                || !update.removed().equals(proposal.update.removed())
+                || update.files().size() != proposed.size()) return false;
+        for (int i = 0; i < proposed.size(); i++) if (!update.files().get(i).showsSameAs(proposed.get(i))) return false;
+        sameProposal = new WeakReference<>(proposal);
+        return true;
     }
 
     /** Returns the text for server-sent events. The result of the first caller's {@code render} is cached for all. */

@@ -6,6 +6,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Directive;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class Subscriber implements SubscriptionService.Subscription {
     final ViewKey key;
     final InstanceSpec instance;
     final long resumeAfter;
+    final boolean receipts;
     private final SubscriptionSink sink;
     private final ApplicationFollower follower;
     private final Runnable onClose;
@@ -53,17 +55,22 @@ final class Subscriber implements SubscriptionService.Subscription {
     long startRevision;
     // Lane only. The lock whose releases alone made up its last update; 0 for none.
     long lastLock;
+    // Lane only. The ids of the undecided writes that it has; null before its first update, and without receipts.
+    @Nullable List<Long> openWrites;
+    // Lane only. Those of them that it may have got from a node without receipts.
+    List<Long> writesWithoutReceipt = List.of();
 
     Subscriber(
             ViewKey key,
-            InstanceSpec instance,
-            long resumeAfter,
+            SubscriptionService.Criteria criteria,
             SubscriptionSink sink,
             ApplicationFollower follower,
             Runnable onClose) {
         this.key = key;
-        this.instance = instance;
-        this.resumeAfter = resumeAfter;
+        this.instance = criteria.instance();
+        this.resumeAfter = criteria.resumeAfterRevision();
+        this.receipts = criteria.receipts();
+        this.openWrites = criteria.openWrites();
         this.sink = sink;
         this.follower = follower;
         this.onClose = onClose;
@@ -83,11 +90,6 @@ final class Subscriber implements SubscriptionService.Subscription {
         }
     }
 
-    /** Offers the next update. If the sink refuses it, the subscriber gets the complete state later. */
-    void send(SharedUpdate update) {
-        if (!behind) catchUp(update);
-    }
-
     /** Adds a directive to the unsent ones. */
     void owe(OwedDirective due) {
         long number = due.directive().rollout();
@@ -98,7 +100,7 @@ final class Subscriber implements SubscriptionService.Subscription {
     /** Adds the directive that follows the commit of a write. Returns false if the subscriber did not vote on it, or has the directive. */
     boolean oweCommit(long number, long revision) {
         LongFunction<Directive> commit = commits.remove(number);
-        if (commit != null) owe(new OwedDirective(commit.apply(revision), null, null, null));
+        if (commit != null) owe(new OwedDirective(commit.apply(revision), null));
         return commit != null;
     }
 
@@ -114,12 +116,14 @@ final class Subscriber implements SubscriptionService.Subscription {
         return closed || offer(directed);
     }
 
-    /** Offers an update even if the subscriber is behind, and records whether the sink refused it. */
-    void catchUp(SharedUpdate update) {
-        if (closed) return;
+    /** Offers an update or a step. Returns false if the sink refuses it; the subscriber then gets the complete state later. */
+    boolean deliver(SubscriptionMessage update) {
+        if (closed) return false;
         lastLock = 0;
         behind = !offer(update);
-        if (behind) refusedBytes = update.encodedBytes();
+        if (behind) refusedBytes = update.findDelivered().orElseThrow().encodedBytes();
+        else if (update instanceof SubscriptionMessage.Step step) openWrites = step.openWrites();
+        return !behind;
     }
 
     void end(ErrorCode code, String message) {

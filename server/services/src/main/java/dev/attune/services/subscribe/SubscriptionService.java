@@ -6,10 +6,12 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Names;
 import dev.attune.model.rollout.Directive;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and watches the configuration of applications on behalf of callers. Files that a caller may not read are
@@ -56,18 +58,32 @@ public interface SubscriptionService {
      * @param asWritten whether it takes layers and resolves placeholders itself
      * @param resumeAfterRevision the last revision that the client applied; 0 to start with the complete state
      * @param takesFolders whether it accepts file names with folders, which older SDKs reject
+     * @param receipts whether it keeps receipts, and so gets each update as a {@link SubscriptionMessage.Step}
+     * @param openWrites the ids of the undecided writes that it has; null if it does not know them
      */
     record Criteria(
             InstanceSpec instance,
             Set<String> files,
             boolean asWritten,
             long resumeAfterRevision,
-            boolean takesFolders) {
+            boolean takesFolders,
+            boolean receipts,
+            @Nullable List<Long> openWrites) {
         // The subscriber, its stream, and its entries in the instance list and in rollouts.
         private static final int FIXED_BYTES = 2_560;
+        private static final long ID_BYTES = 32;
 
         public Criteria(InstanceSpec instance, Set<String> files, boolean asWritten, long resumeAfterRevision) {
             this(instance, files, asWritten, resumeAfterRevision, true);
+        }
+
+        public Criteria(
+                InstanceSpec instance,
+                Set<String> files,
+                boolean asWritten,
+                long resumeAfterRevision,
+                boolean takesFolders) {
+            this(instance, files, asWritten, resumeAfterRevision, takesFolders, false, null);
         }
 
         public Criteria {
@@ -79,7 +95,10 @@ public interface SubscriptionService {
 
         /** Returns the memory of an open subscription, without the files that it receives. */
         public long estimateBytes() {
-            return FIXED_BYTES + HeapSizes.estimate(instance.labels()) + HeapSizes.estimate(files);
+            return FIXED_BYTES
+                    + HeapSizes.estimate(instance.labels())
+                    + HeapSizes.estimate(files)
+                    + (openWrites == null ? 0 : ID_BYTES * openWrites.size());
         }
     }
 
@@ -96,7 +115,7 @@ public interface SubscriptionService {
          * only that of the latest step is sent. Only for subscribers that understand directives.
          */
         default void direct(Directive directive) {
-            direct(new OwedDirective(directive, null, null, null));
+            direct(new OwedDirective(directive, null));
         }
 
         /** Like {@link #direct(Directive)}, for a directive that depends on what its release changes for the subscriber. */

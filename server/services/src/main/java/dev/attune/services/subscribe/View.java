@@ -1,6 +1,5 @@
 package dev.attune.services.subscribe;
 
-import dev.attune.config.release.RolloutLock;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.rollout.Directive;
@@ -37,6 +36,11 @@ final class View {
     // both.
     private final Map<Object, FileCache.Slot<Cached>> updates = new WeakHashMap<>();
 
+    // The last result of findUndecided. Most members have the same selection.
+    private @Nullable Undecided undecided;
+
+    private record Undecided(CanarySelection selection, UndecidedWrites writes) {}
+
     private record Cached(Object key, Optional<SharedUpdate> update) {}
 
     /** The position from which a subscriber is notified. */
@@ -60,6 +64,7 @@ final class View {
 
     /** Clears the updates that were built from an older state. */
     void clearCache() {
+        undecided = null;
         updates.values().forEach(FileCache.Slot::clear);
         updates.clear();
     }
@@ -90,14 +95,40 @@ final class View {
             Switch next = new Switch(state.selection(member.instance), state.selectionAfter(member.instance, lock));
             return member.send(new SubscriptionMessage.Directed(directive, build(state, next), null));
         }
-        if (due.unaffected() != null
-                && (member.startRevision >= state.findSwitchRevision(lock)
-                        || findEffect(state, member, due).isEmpty())) return member.skip(due);
+        if (due.unaffected() != null && findEffect(state, member, due).isEmpty()) return member.skip(due);
+        Optional<Directive.Subject> subject = findSubject(state, member, due);
+        if (subject.isPresent())
+            return member.send(new SubscriptionMessage.Directed(directive.about(subject.get()), null, null));
+        if (due.unaffected() != null && member.startRevision >= state.findSwitchRevision(lock)) return member.skip(due);
         boolean ambiguous = directive.kind() == Directive.Kind.COMMIT
                 && member.lastLock != lock
                 && state.findSwitchRevision(lock) > 0;
         return member.send(
                 new SubscriptionMessage.Directed(directive, null, ambiguous ? findEffect(state, member, due) : null));
+    }
+
+    /** Returns the write whose receipt a directive requests; empty if it requests none, or if the member can have none. */
+    private Optional<Directive.Subject> findSubject(ApplicationState state, Subscriber member, OwedDirective due) {
+        Directive directive = due.directive();
+        if (!member.receipts || !directive.kind().requestsResult()) return Optional.empty();
+        Optional<Long> id = findUndecided(state, member).findId(directive.rollout());
+        // No update lists the id 0, so a COMMIT that changes nothing for the member finds no receipt.
+        if (directive.kind() == Directive.Kind.COMMIT
+                && id.isEmpty()
+                && state.findSwitchRevision(directive.rollout()) > 0)
+            return Optional.of(new Directive.Subject(0, false));
+        return id.filter(each -> !member.writesWithoutReceipt.contains(each))
+                .map(each -> new Directive.Subject(each, due.followsVote()));
+    }
+
+    private UndecidedWrites findUndecided(ApplicationState state, Subscriber member) {
+        CanarySelection selection = state.selection(member.instance);
+        Undecided known = undecided;
+        if (known == null || !known.selection.equals(selection)) {
+            known = new Undecided(selection, state.findUndecided(key, selection));
+            undecided = known;
+        }
+        return known.writes;
     }
 
     private ReleaseEffect findEffect(ApplicationState state, Subscriber member, OwedDirective due) {
@@ -107,7 +138,7 @@ final class View {
         return new ReleaseEffect(
                 build(state, new Switch(now, before)).update(),
                 build(state, new Switch(before, now)).update(),
-                due.unaffected() != null || lock >= RolloutLock.FIRST_WRITE,
+                due.followsVote(),
                 state.sharesFile(lock));
     }
 
@@ -128,8 +159,7 @@ final class View {
                 .filter(update -> !update.files().isEmpty() || !update.removed().isEmpty()));
     }
 
-    SharedUpdate complete(ApplicationState state, Subscriber member) {
-        CanarySelection selection = state.selection(member.instance);
+    SharedUpdate complete(ApplicationState state, CanarySelection selection) {
         return cached(selection, selection.estimateBytes(), () -> Optional.of(state.complete(key, selection)))
                 .orElseThrow();
     }
@@ -139,10 +169,48 @@ final class View {
         return find(state.selection(member.instance)) != null;
     }
 
-    Optional<SharedUpdate> since(ApplicationState state, Subscriber member, long earlier) {
+    /**
+     * Sends a member what it has missed. With receipts, that is the state without the open writes that it lacks, and then each of these.
+     *
+     * @param earlier the revision that the member has; 0 to send all files
+     */
+    void catchUp(ApplicationState state, Subscriber member, long earlier) {
+        Function<CanarySelection, Optional<SharedUpdate>> missed =
+                selection -> earlier == 0 ? Optional.of(complete(state, selection)) : since(state, selection, earlier);
+        if (!member.receipts) {
+            missed.apply(state.selection(member.instance)).ifPresent(member::deliver);
+            return;
+        }
+        UndecidedWrites writes = findUndecided(state, member);
+        if (member.openWrites == null && earlier > 0) {
+            member.writesWithoutReceipt = writes.listIdsWithout(List.of());
+            member.openWrites = member.writesWithoutReceipt;
+        }
+        List<Long> missing = member.openWrites == null ? List.of() : writes.listMissing(member.openWrites);
+        List<SubscriptionMessage.Step> steps = new ArrayList<>();
+        CanarySelection last = null;
+        for (int done = 0; done <= missing.size(); done++) {
+            List<Long> later = missing.subList(done, missing.size());
+            CanarySelection next = writes.selectWithout(later);
+            Optional<SharedUpdate> update =
+                    last == null ? missed.apply(next) : Optional.of(build(state, new Switch(last, next)));
+            update.ifPresent(each ->
+                    steps.add(new SubscriptionMessage.Step(each, writes.listIdsWithout(later), !later.isEmpty(), 0)));
+            last = next;
+        }
+        for (SubscriptionMessage.Step each : steps) if (!member.deliver(each)) return;
+    }
+
+    /** Sends each member what it has missed after a revision, which may be several writes. */
+    void catchUpAll(ApplicationState state, long earlier) {
+        for (Subscriber member : members)
+            if (!member.behind && !member.isClosed()) member.serve(() -> catchUp(state, member, earlier));
+    }
+
+    private Optional<SharedUpdate> since(ApplicationState state, CanarySelection selection, long earlier) {
         // Subscriptions are counted in the memory budget, so the number of entries follows theirs.
         if (updates.size() > Math.min(RESUMES_MAX, RESUMES_PER_MEMBER * (members.size() + 1))) clearCache();
-        Resume from = new Resume(state.selection(member.instance), earlier);
+        Resume from = new Resume(selection, earlier);
         return cached(from, from.selection.estimateBytes(), () -> state.since(key, from.selection, from.earlier));
     }
 
@@ -170,11 +238,18 @@ final class View {
                             state.selection(member.instance),
                             each -> buildOnce(() -> state.changes(key, each, names, earlier)))
                     .get()
-                    .ifPresent(update -> {
-                        member.send(update);
-                        member.lastLock = lock;
-                    }));
+                    .ifPresent(update -> send(state, member, update, lock)));
         }
+    }
+
+    /** Sends a member an update that leads to the present state in one step. */
+    void send(ApplicationState state, Subscriber member, SharedUpdate update, long lock) {
+        member.deliver(
+                member.receipts
+                        ? new SubscriptionMessage.Step(
+                                update, findUndecided(state, member).listIdsWithout(List.of()), false, lock)
+                        : update);
+        member.lastLock = lock;
     }
 
     /** Remembers a failure too, because it can take as long as a result. */

@@ -52,15 +52,14 @@ final class VoteRound {
 
     synchronized void requestVote(Voter voter) {
         votes.asked(voter, voter.instance);
-        if (vote.kind() == Directive.Kind.DRY_RUN && !voter.knowsDryRuns) {
-            record(each -> each.answered(voter, Answer.abstain(vote, "its client has no dry runs")));
-            return;
-        }
+        Runnable abstain =
+                () -> record(each -> each.answered(voter, Answer.abstain(vote, "its client has no dry runs")));
         voter.subscription.direct(new OwedDirective(
                 createDirective(vote.kind(), NodeVotes.VOTE_STEP, vote.revision(), voter.knowsRestarts),
                 proposal,
                 () -> record(each -> each.drop(voter)),
-                revision -> requestReport(voter, revision)));
+                revision -> requestReport(voter, revision),
+                vote.kind() == Directive.Kind.DRY_RUN && !voter.knowsDryRuns ? abstain : null));
     }
 
     /** Requests the reports that the subscriptions have not requested yet, when they saw the commit. */

@@ -61,7 +61,9 @@ import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.level.LevelService;
 import dev.attune.services.notify.NotificationService;
 import dev.attune.services.notify.delivery.NotificationSender;
+import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.publish.CanaryService;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishService;
@@ -320,6 +322,11 @@ final class ServicesTest {
         matrix.row("PublishService.planRotation/4", Set.of(Verb.ADMIN), ServiceMatrix.run(by -> files.publisher()
                 .planRotation(by, "prod", "orders", each -> {})));
         Release stored = new Release(1, ReleaseKind.NORMAL, "ada", "", 0, 0, 0, "0".repeat(64), "0".repeat(32), TEXT);
+        matrix.row("PublishService.previewRollback/5", Set.of(Verb.ROLLBACK), by -> files.publisher()
+                .previewRollback(by, FILE, 1, true, WHY));
+        PublishResult published = new PublishResult(stored, true, 1, Set.of(), List.of(), DeliveryStatus.NONE);
+        matrix.row("PublishService.findWarnings/4", Permission.KNOWN, by -> files.publisher()
+                .findWarnings(by, FILE, published, Runnable::run));
         matrix.row("FileService.reveal/4", Set.of(Verb.READ_SECRET), by -> files.reader()
                 .reveal(
                         by,

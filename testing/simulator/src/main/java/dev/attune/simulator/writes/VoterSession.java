@@ -4,8 +4,8 @@ import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.write.LegacyAnswers;
 import dev.attune.rollout.write.ReleaseEffect;
-import dev.attune.rollout.write.ReleaseEvidence;
 import dev.attune.simulator.outcome.WriteHistory;
 import dev.attune.simulator.reach.WriteMarker;
 import dev.attune.simulator.writes.SimFile.Head;
@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One connection between a process and a node. The node's end hosts a {@link ReleaseEvidence}. */
+/** One connection between a process and a node. The node's end hosts a {@link LegacyAnswers}. */
 final class VoterSession {
     private final WriteWorld world;
     private final VotingNode node;
@@ -26,7 +27,7 @@ final class VoterSession {
     private final Consumer<Runnable> down;
     private final Consumer<Runnable> up;
     private final Map<String, ClientFrame.FileState> status = new HashMap<>();
-    private final ReleaseEvidence evidence = new ReleaseEvidence(status::values);
+    private final LegacyAnswers evidence = new LegacyAnswers(status::values, Set::of);
     // 0 if the process had its values before this connection.
     private final long startRevision;
     private long lastLock;
@@ -98,7 +99,7 @@ final class VoterSession {
     void answer(Answer answer) {
         send(up, () -> world.parts.attribute(evidence, answer).ifPresentOrElse(this::forward, () -> {
             world.mark(WriteMarker.AWAITED_STATUS);
-            node.after(ReleaseEvidence.STATUS_MILLIS, () -> evidence.settle(answer.rollout())
+            node.after(LegacyAnswers.STATUS_MILLIS, () -> evidence.settle(answer.rollout())
                     .ifPresent(this::forward));
         }));
     }

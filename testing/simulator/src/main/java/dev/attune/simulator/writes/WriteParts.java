@@ -1,7 +1,7 @@
 package dev.attune.simulator.writes;
 
 import dev.attune.model.rollout.Answer;
-import dev.attune.rollout.write.ReleaseEvidence;
+import dev.attune.rollout.write.LegacyAnswers;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteVerdict;
@@ -25,7 +25,7 @@ public interface WriteParts {
     }
 
     /** Returns the response of an instance that counts, or nothing if it waits for the instance's status. */
-    default Optional<Answer> attribute(ReleaseEvidence evidence, Answer answer) {
+    default Optional<Answer> attribute(LegacyAnswers evidence, Answer answer) {
         return evidence.answered(answer);
     }
 

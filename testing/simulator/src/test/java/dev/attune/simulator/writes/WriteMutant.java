@@ -2,7 +2,7 @@ package dev.attune.simulator.writes;
 
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.rules.Response;
-import dev.attune.rollout.write.ReleaseEvidence;
+import dev.attune.rollout.write.LegacyAnswers;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteVerdict;
@@ -15,7 +15,7 @@ enum WriteMutant implements WriteParts {
     /** A report on the instance's latest update counts for whichever write has asked. */
     REPORT_OF_ANOTHER_WRITE(Violation.Kind.FALSE_COUNT) {
         @Override
-        public Optional<Answer> attribute(ReleaseEvidence evidence, Answer answer) {
+        public Optional<Answer> attribute(LegacyAnswers evidence, Answer answer) {
             return Optional.of(answer);
         }
     },

@@ -13,17 +13,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that an instance's report is about the release that it was asked about. One for each subscription. Not thread-safe.
+ * The fallback for clients without receipts: earlier SDKs and HTTP participants. One for each subscription. Not thread-safe.
  *
- * <p>A client responds to {@code COMMIT} with the result of its latest update. So a node sends that directive right after the update with
- * its release. Where it cannot, as after a reconnection, the response only shows that the instance has processed the release. The result
- * then comes from the status of the release's files, which the client sends up to a moment later.
+ * <p>Such a client responds to {@code COMMIT} with the result of its latest update. So a node sends that directive right after the update
+ * with its release. Where it cannot, as after a reconnection, this class infers the result from the status of the release's files, which the
+ * client sends up to a moment later. It also turns a veto into an abstention if the client gave the same reason before the release.
  */
-public final class ReleaseEvidence {
+public final class LegacyAnswers {
     /** A client sends a changed status within this time. If none follows a response, the last one is current. */
     public static final long STATUS_MILLIS = 2_000;
 
@@ -35,12 +36,31 @@ public final class ReleaseEvidence {
     // An instance that has reconnected can respond twice: also to the directive of its earlier connection.
     private final Map<Long, Answer> results = new LinkedHashMap<>();
 
+    private final Supplier<Set<String>> vetoes;
+    private final Map<Long, PriorVetoes> priorVetoes = new LinkedHashMap<>();
+    private Set<String> vetoesBeforeLastUpdate = Set.of();
+    private boolean updated;
+
+    /** A directive, and the reasons that the instance had reported before it saw the directive's release. */
+    private record PriorVetoes(Directive directive, Set<String> reasons) {}
+
     /** @param answer null until the instance has responded */
     private record Question(Directive directive, ReleaseEffect effect, @Nullable Answer answer) {}
 
-    /** @param status returns what the instance has last reported of its files */
-    public ReleaseEvidence(Supplier<Collection<FileState>> status) {
+    /**
+     * @param status returns what the instance has last reported of its files
+     * @param vetoes returns why the instance rejects the releases that it has
+     */
+    public LegacyAnswers(Supplier<Collection<FileState>> status, Supplier<Set<String>> vetoes) {
         this.status = status;
+        this.vetoes = vetoes;
+    }
+
+    /** Call this before an update is sent. */
+    public void beforeUpdate() {
+        // A rejection that is reported on connecting may be that of the release in progress.
+        vetoesBeforeLastUpdate = updated ? vetoes.get() : Set.of();
+        updated = true;
     }
 
     /**
@@ -52,6 +72,21 @@ public final class ReleaseEvidence {
         questions.remove(directive.rollout());
         results.remove(directive.rollout());
         if (effect != null) putBounded(questions, directive.rollout(), new Question(directive, effect, null));
+        // Only a vote precedes its release. After the update, the status may show the release's own rejection.
+        Set<String> reasons = directive.kind().carriesUpdate() ? vetoes.get() : vetoesBeforeLastUpdate;
+        priorVetoes.remove(directive.rollout());
+        if (!reasons.isEmpty()) putBounded(priorVetoes, directive.rollout(), new PriorVetoes(directive, reasons));
+    }
+
+    /** Returns an abstention in place of a rejection that is older than the release, and any other response unchanged. */
+    public Answer excuse(Answer answer) {
+        PriorVetoes asked = priorVetoes.get(answer.rollout());
+        if (asked == null || asked.directive.step() != answer.step()) return answer;
+        priorVetoes.remove(answer.rollout());
+        boolean prior = answer.kind() == Answer.Kind.REJECTED
+                && asked.reasons.contains(answer.detail())
+                && vetoes.get().contains(answer.detail());
+        return prior ? Answer.abstain(asked.directive, Answer.ALREADY_REJECTS + answer.detail()) : answer;
     }
 
     private static <T> void putBounded(Map<Long, T> byRollout, long rollout, T value) {
@@ -140,7 +175,7 @@ public final class ReleaseEvidence {
                     && failure.get().detail().startsWith(KeyStatus.HELD_BACK))
                 return judgeVeto(directive, effect, file, failure.get().detail());
             if (failure.isPresent()) return toFailure(directive, failure.get());
-            if (!state.applied() && state.keys().changed().stream().noneMatch(ReleaseEvidence::hasFailed))
+            if (!state.applied() && state.keys().changed().stream().noneMatch(LegacyAnswers::hasFailed))
                 return judgeVeto(directive, effect, file, state.reason());
             changed.addAll(state.keys().changed());
         }

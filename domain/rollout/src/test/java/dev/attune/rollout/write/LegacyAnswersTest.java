@@ -16,19 +16,21 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The release in question changes the key {@code size}, and the instance has got another update since. */
-final class ReleaseEvidenceTest {
+final class LegacyAnswersTest {
     private static final String FILE = "app.properties";
     private static final Directive COMMIT = new Directive(Directive.Kind.COMMIT, 7, 2, 10);
     private static final Answer APPLIED = Answer.to(COMMIT, Answer.Kind.APPLIED, "");
     private static final Answer FAILED = Answer.to(COMMIT, Answer.Kind.FAILED, "size: broken");
 
     private final Map<String, FileState> status = new HashMap<>();
-    private final ReleaseEvidence evidence = new ReleaseEvidence(status::values);
+    private Set<String> vetoes = Set.of();
+    private final LegacyAnswers evidence = new LegacyAnswers(status::values, () -> vetoes);
 
     @Test
     void directiveRightAfterItsUpdate_needsNoStatus() {
@@ -155,6 +157,31 @@ final class ReleaseEvidenceTest {
             ask(1);
             assertThat(evidence.answered(each)).contains(each);
         }
+    }
+
+    @Test
+    void vetoThatIsOlderThanTheRelease_abstainsInTheVoteAndAfterTheSwitch() {
+        evidence.beforeUpdate();
+        vetoes = Set.of("no number");
+        assertThat(reject(Directive.Kind.PREPARE, "no number").findAbstention())
+                .contains(Answer.ALREADY_REJECTS + "no number");
+        assertThat(reject(Directive.Kind.PREPARE, "negative").kind()).isEqualTo(Answer.Kind.REJECTED);
+        evidence.beforeUpdate();
+        assertThat(reject(Directive.Kind.COMMIT, "no number").abstains()).isTrue();
+    }
+
+    @Test
+    void rejectionOnArrivalThatIsReportedBeforeTheDirective_keepsItsVeto() {
+        evidence.beforeUpdate();
+        evidence.beforeUpdate();
+        vetoes = Set.of("no number");
+        assertThat(reject(Directive.Kind.COMMIT, "no number").kind()).isEqualTo(Answer.Kind.REJECTED);
+    }
+
+    private Answer reject(Directive.Kind kind, String reason) {
+        Directive directive = new Directive(kind, 7, 2, 10);
+        evidence.asked(directive, null);
+        return evidence.excuse(Answer.to(directive, Answer.Kind.REJECTED, reason));
     }
 
     private void ask(int layers) {

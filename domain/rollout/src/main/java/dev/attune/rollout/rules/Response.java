@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param instance the name in messages, such as {@code orders/orders-1}
  */
 public record Response(String application, String instance, State state, String reason) {
+    private static final String DISCONNECTED = "disconnected";
+
     /** What the instance has said so far. */
     public enum State {
         /** The step waits for it. */
@@ -58,6 +60,15 @@ public record Response(String application, String instance, State state, String 
 
     public Response with(State next, String why) {
         return new Response(application, instance, next, why);
+    }
+
+    /** Returns this response after a lost connection. It has no state of its own, which an earlier version could not read. */
+    public Response toVanished() {
+        return with(State.SILENT, DISCONNECTED);
+    }
+
+    public boolean hasVanished() {
+        return state == State.SILENT && reason.equals(DISCONNECTED);
     }
 
     public Response with(Answer answer) {

@@ -62,7 +62,7 @@ public final class NodeVotes<V> {
             if (vote.state() == State.AGREED && !disconnected.contains(voter))
                 record(voter, vote.with(State.AWAITED, ""));
             else if (vote.state() == State.AGREED || vote.state() == State.AWAITED)
-                record(voter, vote.with(State.SILENT, ""));
+                record(voter, disconnected.contains(voter) ? vote.toVanished() : vote.with(State.SILENT, ""));
         });
     }
 
@@ -82,7 +82,7 @@ public final class NodeVotes<V> {
         Response last = responses.get(voter);
         if (last == null) return;
         disconnected.add(voter);
-        if (last.state() == State.AWAITED) record(voter, last.with(State.SILENT, ""));
+        if (last.state() == State.AWAITED) record(voter, last.toVanished());
     }
 
     /** Records that a voter has stopped in an orderly way. */

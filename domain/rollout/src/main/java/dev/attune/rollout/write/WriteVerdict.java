@@ -4,6 +4,7 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -21,8 +22,12 @@ public record WriteVerdict(Kind kind, String reason, FleetTally tally, Set<Strin
 
     /** Returns the record of an open write with what this verdict has left for its rollout. */
     public RolloutRecord narrow(RolloutRecord write) {
-        Set<String> vanished = tally.listApplications(Response.State.SILENT::equals);
-        vanished.retainAll(unconfirmed);
+        List<String> vanished = tally.others().stream()
+                .filter(Response::hasVanished)
+                .map(Response::application)
+                .filter(unconfirmed::contains)
+                .distinct()
+                .toList();
         Strategy rest = ((Strategy.Checked) write.plan().strategy())
                 .afterVote(unconfirmed)
                 .withVanished(vanished);

@@ -12,6 +12,7 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
+import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.rollout.write.WriteVerdict;
 import dev.attune.services.audit.Audit;
@@ -88,7 +89,7 @@ final class CheckedWrite {
         long revision = view.commit(planned.conditions(), planned.operations());
         poll.published(revision, 0);
         FleetTally reports = poll.awaitVerdict().tally();
-        if (votes.countAll() > 0) return succeed(Outcome.UNCHECKED, reports, revision);
+        if (votes.countAll() > 0) return succeed(Outcome.UNCHECKED, reports, "", revision);
         end(Outcome.UNCHECKED, "no instance was asked");
         return DeliveryStatus.NO_VOTERS.at(revision);
     }
@@ -146,8 +147,7 @@ final class CheckedWrite {
                     .at(revision);
         }
         if (verdict.kind() == WriteVerdict.Kind.RELEASE)
-            return succeed(Outcome.APPLIED, verdict.tally(), revision)
-                    .warn(Optional.of(verdict.reason()).filter(text -> !text.isEmpty()));
+            return succeed(Outcome.APPLIED, verdict.tally(), verdict.reason(), revision);
         end(Outcome.ROLLED_BACK, verdict.reason());
         throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The release was rolled back: " + verdict.reason());
     }
@@ -174,9 +174,11 @@ final class CheckedWrite {
         }
     }
 
-    private DeliveryStatus succeed(Outcome outcome, FleetTally reports, long revision) {
-        DeliveryStatus status = DeliveryStatus.of(reports, revision).warn(reports.describeAbstentions());
-        end(outcome, status.summary());
+    private DeliveryStatus succeed(Outcome outcome, FleetTally reports, String warning, long revision) {
+        DeliveryStatus status = DeliveryStatus.of(reports, revision)
+                .warn(reports.describeAbstentions())
+                .warn(Optional.of(warning).filter(text -> !text.isEmpty()));
+        end(outcome, RolloutReasons.join(status.summary(), warning));
         return status;
     }
 

@@ -57,6 +57,13 @@ class SessionCodecTest {
                 new ClientFrame.Subscribe(13, InstanceSpec.of("i", "prod", "orders"), List.of(), 0, 1, true, true),
                 new ClientFrame.Report(
                         8, List.of(new ClientFrame.FileState("a.yaml", 3, false, "too large")), List.of("pool.size")),
+                new ClientFrame.Subscribe(
+                        12, InstanceSpec.of("a", "prod", "orders"), List.of(), 5, 100, true, true, List.of(-1L)),
+                new ClientFrame.Answered(
+                        12,
+                        new Answer(Answer.Kind.APPLIED, 7, 3, "abstains: only text", false, "", "health", null),
+                        true),
+                new ClientFrame.Answered(12, Answer.abstain(new Directive(Directive.Kind.COMMIT, 7, 4, 42), "paused")),
                 new ClientFrame.Answered(12, new Answer(Answer.Kind.REJECTED, 7, 3, "not a number")),
                 new ClientFrame.Measured(
                         13,
@@ -89,6 +96,12 @@ class SessionCodecTest {
                 new ServerFrame.Directed(6, new Directive(Directive.Kind.PREPARE, 7, 3, 41), Bytes.utf8("update")),
                 new ServerFrame.Directed(
                         6, new Directive(Directive.Kind.RESTART, 7, 4, 42).withBaseline("healthy"), Bytes.EMPTY),
+                new ServerFrame.Config(
+                        6, new UpdateHeader(List.of(-1L, 2L), true, Directive.FIRST_WRITE), Bytes.utf8("revisions")),
+                new ServerFrame.Directed(
+                        6,
+                        new Directive(Directive.Kind.COMMIT, 7, 4, 42).about(new Directive.Subject(-1, true)),
+                        Bytes.EMPTY),
                 new ServerFrame.Directed(6, new Directive(Directive.Kind.COMMIT, 7, 4, 42), Bytes.EMPTY));
     }
 

@@ -6,6 +6,7 @@ import dev.attune.client.rollout.Participation.Act;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -156,6 +157,45 @@ final class ParticipationTest {
         one.applied("");
         assertThat(one.directed(directive(Directive.Kind.COMMIT, 4), null))
                 .containsExactly(say(Answer.Kind.APPLIED, 4, ""));
+    }
+
+    private Answer report(long write, boolean needsSwitch) {
+        Directive commit = directive(Directive.Kind.COMMIT, 4).about(new Directive.Subject(write, needsSwitch));
+        return ((Act.Say<State>) one.directed(commit, null).get(0)).answer();
+    }
+
+    @Test
+    void receipt_isThatOfTheFirstUpdateWithTheWrite_untilTheWriteIsDecided() {
+        one.issue(Set.of(1L), new Receipt(Answer.Kind.FAILED, "broken", true, false), true);
+        one.issue(Set.of(1L, 2L), new Receipt(Answer.Kind.APPLIED, "", true, false), true);
+        one.applied("a later failure");
+
+        assertThat(report(1, true)).isEqualTo(new Answer(Answer.Kind.FAILED, 7, 4, "broken"));
+        one.retain(Set.of(2L));
+        assertThat(report(2, true)).isEqualTo(new Answer(Answer.Kind.APPLIED, 7, 4, ""));
+        assertThat(report(1, true).findAbstention()).contains(Answer.NOT_SWITCHED);
+    }
+
+    @Test
+    void processThatStartedWithAWrite_confirmsItOnlyWhereNoSwitchIsNeeded() {
+        one.issue(Set.of(1L), new Receipt(Answer.Kind.APPLIED, "", false, false), true);
+
+        assertThat(report(1, true).abstains()).isTrue();
+        assertThat(report(1, false).abstains()).isFalse();
+    }
+
+    @Test
+    void rejectionThatIsOlderThanTheWrite_isAnAbstention_untilTheInstanceIsRepaired() {
+        one.vetoed("old cause");
+        one.issue(Set.of(1L), new Receipt(Answer.Kind.REJECTED, "old cause", true, false), false);
+        one.issue(Set.of(2L), new Receipt(Answer.Kind.REJECTED, "new cause", true, false), false);
+
+        assertThat(one.reject(directive(Directive.Kind.PREPARE, 2), "old cause").abstains())
+                .isTrue();
+        assertThat(report(1, true).findAbstention()).contains(Answer.ALREADY_REJECTS + "old cause");
+        one.issue(Set.of(1L, 2L), new Receipt(Answer.Kind.APPLIED, "", true, false), true);
+        assertThat(report(1, true)).isEqualTo(new Answer(Answer.Kind.APPLIED, 7, 4, ""));
+        assertThat(report(2, true).kind()).isEqualTo(Answer.Kind.REJECTED);
     }
 
     private void acceptWrite(long index) {

@@ -137,7 +137,7 @@ public final class WriteDecision {
                     Kind.REFUSE,
                     "no instance voted in time; "
                             + votes.describeSilence(silent::contains).orElseThrow()
-                            + ". Stop or restart what hangs, or use --emergency to go on with the other votes."
+                            + ". Stop or restart what hangs, or use --emergency with set or put, which keeps the other votes."
                             + " To publish without a vote, use --strategy immediate.",
                     votes);
         return conclude(Kind.PUBLISH, describeUnchecked(votes, removePresent(new TreeSet<>(seen), votes)), votes);

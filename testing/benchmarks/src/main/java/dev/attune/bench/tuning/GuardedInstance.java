@@ -3,6 +3,7 @@ package dev.attune.bench.tuning;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.ports.CrashableLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.SplittableRandom;

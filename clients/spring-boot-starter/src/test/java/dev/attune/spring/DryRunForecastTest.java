@@ -9,6 +9,9 @@ import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyStatus;
+import dev.attune.spring.adapter.ComponentAdapter;
+import dev.attune.spring.adapter.PropertyChange;
+import dev.attune.spring.adapter.UndoLog;
 import dev.attune.testkit.TestServer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,6 +33,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -117,6 +121,33 @@ final class DryRunForecastTest {
         }
     }
 
+    static class EndlessCheck implements ComponentAdapter {
+        @Override
+        public String name() {
+            return "endless";
+        }
+
+        @Override
+        public boolean handles(ConfigurationPropertyName key) {
+            return key.toString().equals("endless");
+        }
+
+        @Override
+        public boolean validatesDryRuns() {
+            return true;
+        }
+
+        @Override
+        public void validate(PropertyChange change) {
+            await().forever()
+                    .pollInSameThread()
+                    .until(() -> !change.binder().bind("endless", Boolean.class).get());
+        }
+
+        @Override
+        public void apply(PropertyChange change, UndoLog undo) {}
+    }
+
     static class Signing {
         String secret = "";
 
@@ -128,7 +159,7 @@ final class DryRunForecastTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableConfigurationProperties(Shop.class)
-    @Import({Checkout.class, StaticHolder.class, Worker.class, VotingLimitsTest.Service.class})
+    @Import({Checkout.class, StaticHolder.class, Worker.class, VotingLimitsTest.Service.class, EndlessCheck.class})
     static class Application {
         @Bean
         @ConfigurationProperties("signing")
@@ -278,6 +309,20 @@ final class DryRunForecastTest {
                     .doesNotContain("hunter2");
             assertThat(vote("masked", "{discount: '${host.token}'}").summary()).doesNotContain("rejected", "hunter2");
             assertThat(context.getBean(Checkout.class).discount).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void endlessCheck_isCancelled_andUpdatesContinue() throws Exception {
+        try (ConfigurableApplicationContext context = run("endless", "discount: 1")) {
+            Map<String, Object> edit =
+                    Map.of("application", "endless", "file", FILE, "base", 1, "text", "endless: true");
+            String body = Records.write(Map.of("edits", List.of(edit))).toUtf8();
+            assertThat(Started.rest(server).call("POST", "/api/v1/envs/test/vote", body))
+                    .contains("not checked");
+
+            Started.release(server, context, "discount: 2");
+            assertThat(context.getBean(Checkout.class).discount).isEqualTo(2);
         }
     }
 }

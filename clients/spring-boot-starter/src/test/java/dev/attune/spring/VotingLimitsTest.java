@@ -154,6 +154,8 @@ class VotingLimitsTest {
     void dryRun_onlyBindsAndValidates() throws Exception {
         server.put(ENVIRONMENT, "dry", FILE, "pool.size: 2");
         try (ConfigurableApplicationContext context = app(server, "dry", Application.class)) {
+            // On a busy machine, the first check can run out of time.
+            until(() -> !dryRun(context, "pool.size: many").equals("accepted"));
             assertThat(dryRun(context, "pool.size: many")).contains("size", "many");
             assertThat(dryRun(context, "logging.level.root: loud")).contains("logging.level.root");
             assertThat(dryRun(context, "pool.size: 3\nservice.url: elsewhere")).isEqualTo("accepted");

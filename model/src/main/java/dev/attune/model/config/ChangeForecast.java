@@ -46,8 +46,9 @@ public record ChangeForecast(List<Entry> entries, int omitted) {
         /** Returns the status with the warning in its detail. */
         public KeyStatus toStatus() {
             if (warning != Warning.REMOVED) return status;
-            String detail = "removed, but the application reads it" + (status.detail().isEmpty() ? "" : "; " + status.detail());
-return new KeyStatus(status.key(), status.effect(), detail);
+            String detail =
+                    "removed, but the application reads it" + (status.detail().isEmpty() ? "" : "; " + status.detail());
+            return new KeyStatus(status.key(), status.effect(), detail);
         }
     }
 

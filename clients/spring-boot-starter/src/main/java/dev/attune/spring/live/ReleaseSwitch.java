@@ -16,6 +16,7 @@ import dev.attune.spring.source.AttuneConnection;
 import dev.attune.spring.source.DryRunScreen;
 import dev.attune.spring.source.KeyReadLog.KeyReader;
 import dev.attune.spring.source.PropertyDiff;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,8 @@ public final class ReleaseSwitch
         implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent>, DisposableBean {
     private static final Log LOG = LogFactory.getLog(ReleaseSwitch.class);
     private static final int LOGGED_KEYS_MAX = 50;
+    // Spring binds nested lists in quadratic time, so a limit on the keys does not bound a dry run.
+    private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(5);
     private static final String REJECT_UNVERIFIED = "attune.validation.reject-unverified";
 
     private final AttuneConnection connection;
@@ -143,6 +147,7 @@ public final class ReleaseSwitch
         private final Set<String> failedKeys = new HashSet<>();
         private List<KeyStatus> statuses = List.of();
         private Set<String> forecastKeys = Set.of();
+        private long dryRunStartNanos;
 
         Participant(
                 String application, ConfigSnapshot applied, ConditionStep conditions, List<ReleaseStep> bindingSteps) {
@@ -250,15 +255,32 @@ public final class ReleaseSwitch
         @Override
         public List<ChangeForecast.Entry> forecast(ConfigChange change) {
             synchronized (lock) {
-                boolean direct = usesSdkDirectly();
-                ConfigSnapshot next = findTarget(change);
-                PropertyDiff diff = diff(applied, next);
-                return connection
-                        .inspect(application, next, () -> statusResolver.forecastChange(forecastSteps(diff)))
-                        .stream()
-                        .filter(each -> !direct || !isLeftToSdk(diff, each.status()))
+                try {
+                    if (!isDryRunLate()) return forecast(findTarget(change));
+                } catch (RuntimeException e) {
+                    if (!isDryRunLate()) throw e;
+                }
+                return change.changedFiles().stream()
+                        .flatMap(file -> Stream.concat(Stream.of(file), change.changedKeys(file).stream()))
+                        .map(key -> new KeyStatus(key, Effect.UNKNOWN, "no response within the time for a dry run"))
+                        .map(status -> new ChangeForecast.Entry(status, ChangeForecast.Warning.UNCHECKED))
                         .toList();
             }
+        }
+
+        private List<ChangeForecast.Entry> forecast(ConfigSnapshot next) {
+            boolean direct = usesSdkDirectly();
+            PropertyDiff diff = diff(applied, next);
+            diff.newValues().cancelWhen(this::isDryRunLate);
+            return connection
+                    .inspect(application, next, () -> statusResolver.forecastChange(forecastSteps(diff)))
+                    .stream()
+                    .filter(each -> !direct || !isLeftToSdk(diff, each.status()))
+                    .toList();
+        }
+
+        private boolean isDryRunLate() {
+            return System.nanoTime() - dryRunStartNanos > DRY_RUN_TIMEOUT.toNanos();
         }
 
         private ReleaseAttempt forecastSteps(PropertyDiff diff) {
@@ -281,7 +303,11 @@ public final class ReleaseSwitch
             if (screen.isTooLarge() || !findUncheckableKeys(change).isEmpty()) return Optional.empty();
             return Optional.of(proposed -> {
                 synchronized (lock) {
-                    return validate(findTarget(proposed), true).map(screen::maskHostValues);
+                    dryRunStartNanos = System.nanoTime();
+                    // The forecast reports a cancelled check.
+                    return validate(findTarget(proposed), true)
+                            .filter(reason -> !isDryRunLate())
+                            .map(screen::maskHostValues);
                 }
             });
         }
@@ -293,6 +319,7 @@ public final class ReleaseSwitch
                 PropertyDiff diff = diff(applied, next);
                 return connection.inspect(application, next, () -> {
                     if (dryRun) {
+                        diff.newValues().cancelWhen(this::isDryRunLate);
                         steps.forEach(step -> InternalErrors.runCheck(() -> step.validateDryRun(diff)));
                         return Optional.empty();
                     }

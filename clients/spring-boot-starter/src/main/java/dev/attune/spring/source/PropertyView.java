@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +40,7 @@ public final class PropertyView {
     private static final Pattern LIST_ELEMENT = Pattern.compile("(.+?)\\[\\d+].*");
 
     private final List<ConfigurationPropertySource> sources = new ArrayList<>();
-    private final PlaceholdersResolver placeholders;
+    private PlaceholdersResolver placeholders;
     private final Map<String, ResolvedText> resolvedTexts = new HashMap<>();
     private final Map<String, Optional<Winner>> winners = new HashMap<>();
 
@@ -73,6 +75,15 @@ public final class PropertyView {
     /** Returns a view of the active values. It uses Spring Boot's cache, so it is cheap to create. */
     public static PropertyView current(ConfigurableEnvironment environment) {
         return new PropertyView(environment, UnaryOperator.identity());
+    }
+
+    /** Makes the binders of this view fail at their next value once {@code cancelled} is true. */
+    public void cancelWhen(BooleanSupplier cancelled) {
+        PlaceholdersResolver resolver = placeholders;
+        placeholders = value -> {
+            if (cancelled.getAsBoolean()) throw new CancellationException("binding was cancelled");
+            return resolver.resolvePlaceholders(value);
+        };
     }
 
     /** Returns a binder with Spring Boot's default converters. */

@@ -6,6 +6,7 @@ import dev.attune.client.config.ConfigParticipant;
 import dev.attune.client.config.Layers;
 import dev.attune.client.file.FileClient;
 import dev.attune.client.kv.KvClient;
+import dev.attune.client.session.Goodbye;
 import dev.attune.client.session.ListenerQueue;
 import dev.attune.client.session.RequestIds;
 import dev.attune.client.session.Session;
@@ -30,14 +31,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +53,7 @@ public final class AttuneClient implements AutoCloseable {
 
     private final Session session;
     private final Ticker ticker;
+    private final Goodbye goodbye;
     private final ListenerQueue dispatcher = new ListenerQueue();
     private final ExecutorService disk;
     private final KvClient kv;
@@ -94,6 +93,7 @@ public final class AttuneClient implements AutoCloseable {
                         Objects.requireNonNullElse(builder.startTimeout, LONGER_START_TIMEOUT),
                         builder.waitForSlowNodes));
         ticker = Ticker.start(session);
+        goodbye = Goodbye.register(session);
     }
 
     private static ThreadFactory daemon(String name) {
@@ -175,23 +175,13 @@ public final class AttuneClient implements AutoCloseable {
     @Override
     public void close() {
         ticker.close();
-        awaitBriefly(session.closeStreams());
+        goodbye.close();
         session.close();
         dispatcher.close();
         disk.shutdown();
         try {
             // Let the offline cache be written, because the next start may need the newest configuration.
             disk.awaitTermination(1, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void awaitBriefly(CompletableFuture<Void> done) {
-        try {
-            done.get(1, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            // The node then treats the instance like one that has lost its connection.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

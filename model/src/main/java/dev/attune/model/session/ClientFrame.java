@@ -47,6 +47,8 @@ public sealed interface ClientFrame {
 
         void closeStream(CloseStream frame);
 
+        void exiting(Exiting frame);
+
         void ping(Ping frame);
 
         void subscribe(Subscribe frame);
@@ -192,6 +194,14 @@ public sealed interface ClientFrame {
         @Override
         public void accept(Handler handler) {
             handler.closeStream(this);
+        }
+    }
+
+    /** Says that the process of a subscription ends itself, and is not applying a change. Only for nodes that take receipts. */
+    record Exiting(long id) implements ClientFrame {
+        @Override
+        public void accept(Handler handler) {
+            handler.exiting(this);
         }
     }
 

@@ -54,6 +54,7 @@ public final class ClientFrameCodec {
     private static final int START_FAILED = 22;
     private static final int TYPED_ANSWER = 23;
     private static final int RESUME_WITH_OPEN_WRITES = 24;
+    private static final int EXITING = 25;
 
     private static final int FILE_NAMES_MAX = 10_000;
     // File states and key statuses of a report. A node stores far fewer, so the others are skipped.
@@ -103,6 +104,8 @@ public final class ClientFrameCodec {
                 return new ClientFrame.Credit(id, in.varint());
             case CLOSE_STREAM:
                 return new ClientFrame.CloseStream(id);
+            case EXITING:
+                return new ClientFrame.Exiting(id);
             case PING:
                 return new ClientFrame.Ping(id);
             case SUBSCRIBE:
@@ -251,6 +254,11 @@ public final class ClientFrameCodec {
         @Override
         public void closeStream(ClientFrame.CloseStream frame) {
             head(CLOSE_STREAM, frame);
+        }
+
+        @Override
+        public void exiting(ClientFrame.Exiting frame) {
+            head(EXITING, frame);
         }
 
         @Override

@@ -48,6 +48,7 @@ class SessionCodecTest {
                         7, KeyRange.prefix(Bytes.utf8("p")), 5, ClientFrame.Wants.EVENTS.withPrevious(), 1 << 20),
                 new ClientFrame.Credit(7, 100),
                 new ClientFrame.CloseStream(7),
+                new ClientFrame.Exiting(7),
                 new ClientFrame.Ping(0),
                 new ClientFrame.Subscribe(8, InstanceSpec.of("i", "prod", "orders"), List.of("a", "b"), 4, 10),
                 new ClientFrame.Publish(9, FILE, Bytes.utf8("a=1"), "why", 0),

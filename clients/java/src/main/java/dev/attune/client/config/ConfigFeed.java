@@ -64,6 +64,7 @@ final class ConfigFeed extends Stream {
     private volatile SnapshotStore.@Nullable Saved pin;
     private boolean alarmed;
     private volatile boolean closed;
+    private volatile boolean applying;
     private final DecisionQueue decisions;
     private volatile @Nullable RejectedUpdate vetoed;
     // The latest snapshot that was decided, unless all of it is active.
@@ -290,6 +291,16 @@ final class ConfigFeed extends Stream {
     @Override
     protected boolean allowsIdle() {
         return role != SubscriptionRole.INSTANCE;
+    }
+
+    @Override
+    protected boolean isVoter() {
+        return role != SubscriptionRole.OBSERVER;
+    }
+
+    @Override
+    protected boolean isApplying() {
+        return applying;
     }
 
     @Override
@@ -593,6 +604,7 @@ final class ConfigFeed extends Stream {
         ApplyResult result = new ApplyResult(change);
         boolean changed = !change.changedFiles().isEmpty();
         boolean starts = role == SubscriptionRole.SUPERVISOR && change.before().source() == ConfigSource.NONE;
+        applying = true;
         if (changed || starts) {
             voting.apply(change, notification.back, result);
             failedChange = result.failure().isEmpty() ? null : change;
@@ -601,6 +613,7 @@ final class ConfigFeed extends Stream {
             working.discardIfFailed(
                     change, clusterId(), !result.failure().isEmpty() || voting.omitsFailedValues(), resources.disk());
         if (changed) listeners.notifyAll(change, result);
+        applying = false;
         if (role == SubscriptionRole.SUPERVISOR) working.record(change, clusterId(), result.failure());
         List<KeyStatus> statuses = reporter.recordApplied(change, result, notification.generation);
         rollouts.applied(change, changed, result.failure(), statuses);

@@ -12,7 +12,9 @@ import dev.attune.model.wire.Encoder;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +38,7 @@ final class Link implements Connector.Receiver {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean sending = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private final Queue<CompletableFuture<Void>> drains = new ConcurrentLinkedQueue<>();
     private volatile boolean collecting;
     private volatile boolean handingOut;
     private volatile Connector.@Nullable Connection connection;
@@ -297,7 +299,8 @@ final class Link implements Connector.Receiver {
         } else if (frame instanceof ServerFrame.Failure notice && notice.id() == SessionProtocol.PREDECESSORS_ID) {
             predecessors = List.of(notice.message().split(",", -1));
         } else if (frame instanceof ServerFrame.Pong pong) {
-            if (pong.id() == LAST_PING_ID) drained.complete(null);
+            if (pong.id() == LAST_PING_ID)
+                Optional.ofNullable(drains.poll()).ifPresent(drained -> drained.complete(null));
         } else {
             owner.frame(this, frame);
         }
@@ -310,13 +313,16 @@ final class Link implements Connector.Receiver {
 
     /** Completes when the node has handled every frame that was sent so far, or the link has closed. Call it once, before closing. */
     CompletableFuture<Void> drain() {
+        CompletableFuture<Void> drained = new CompletableFuture<>();
+        drains.add(drained);
         send(new ClientFrame.Ping(LAST_PING_ID));
+        if (closed.get()) drained.complete(null);
         return drained;
     }
 
     void close(String reason) {
         if (!closed.compareAndSet(false, true)) return;
-        drained.complete(null);
+        drains.forEach(drained -> drained.complete(null));
         Connector.Connection open = connection;
         if (open != null) open.close();
         owner.lost(this, reason);

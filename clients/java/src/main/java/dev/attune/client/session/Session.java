@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -62,6 +63,7 @@ public final class Session implements AutoCloseable {
     private volatile boolean catchingUp;
     private volatile boolean timedOut;
     private volatile Runnable wake = () -> {};
+    private volatile BooleanSupplier announcesClose = () -> true;
 
     public Session(SessionOptions options, Connector connector, LongSupplier nanoClock, RandomGenerator random) {
         this.options = options;
@@ -128,12 +130,24 @@ public final class Session implements AutoCloseable {
 
     /** Closes a stream. Frames that are still in flight are dropped. */
     public void close(Stream stream) {
-        if (!streams.remove(stream)) return;
+        boolean orderly = !stream.isVoter() || announcesClose.getAsBoolean();
         synchronized (stream) {
+            if (!streams.contains(stream)) return;
             streamsById.remove(stream.id, stream);
             Link current = stream.openOn;
-            if (current != null) current.send(new ClientFrame.CloseStream(stream.id));
+            if (current != null && orderly) current.send(new ClientFrame.CloseStream(stream.id));
+            // Remove it last, or another thread could close the connection before the frame is queued.
+            streams.remove(stream);
         }
+    }
+
+    /** Sets the test of whether the node may hear that a voter has closed its subscription. */
+    void onStreamClose(BooleanSupplier orderly) {
+        announcesClose = orderly;
+    }
+
+    List<Stream> listStreams() {
+        return List.copyOf(streams);
     }
 
     /** Reports to the node that the client has processed {@code bytes} of the stream. */
@@ -380,8 +394,13 @@ public final class Session implements AutoCloseable {
      * that. {@link #close()} would discard the frames that are still queued.
      */
     public CompletableFuture<Void> closeStreams() {
-        boolean hadStreams = streamIds.get() > 0;
         List.copyOf(streams).forEach(this::close);
+        return drain();
+    }
+
+    /** Completes when the node has seen the frames of the streams. */
+    CompletableFuture<Void> drain() {
+        boolean hadStreams = streamIds.get() > 0;
         Link current = link;
         return hadStreams && current != null && current.isReady()
                 ? current.drain()

@@ -99,4 +99,14 @@ public abstract class Stream {
     protected boolean allowsIdle() {
         return true;
     }
+
+    /** Returns whether writes and rollouts wait for this stream's client. */
+    protected boolean isVoter() {
+        return false;
+    }
+
+    /** Returns whether the application is being given a change right now. Called on any thread. */
+    protected boolean isApplying() {
+        return false;
+    }
 }

@@ -431,8 +431,9 @@ public final class AttuneConnection implements AutoCloseable {
     public synchronized void close() {
         if (closed) return;
         closed = true;
-        subscriptions.values().forEach(each -> each.config().close());
+        // The client goes first, because it knows whether the application ends because of a change.
         if (client != null) client.close();
+        subscriptions.values().forEach(each -> each.config().close());
         try {
             if (stableId != null) stableId.close();
         } catch (IOException e) {

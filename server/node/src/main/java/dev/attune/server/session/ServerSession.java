@@ -560,6 +560,12 @@ final class ServerSession implements ClientFrame.Handler {
     }
 
     @Override
+    public void exiting(ClientFrame.Exiting frame) {
+        SessionInstance instance = present.get(frame.id());
+        if (instance != null) instance.noteExit();
+    }
+
+    @Override
     public void closeStream(ClientFrame.CloseStream frame) {
         SessionInstance instance = present.get(frame.id());
         if (instance != null) instance.depart();

@@ -83,6 +83,10 @@ final class SessionInstance {
         voter.findSeat().ifPresent(Voters.Seat::departed);
     }
 
+    void noteExit() {
+        voter.findSeat().ifPresent(Voters.Seat::exiting);
+    }
+
     synchronized void leave() {
         closed = true;
         waiting.close();

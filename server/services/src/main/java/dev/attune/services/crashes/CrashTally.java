@@ -15,6 +15,8 @@ import java.util.stream.LongStream;
  */
 record CrashTally(int died, int instances, boolean failing) {
     private static final int LOOP_DEATHS = 2;
+    private static final long JOB_MILLIS_MAX = 600_000;
+    private static final CrashTally NONE = new CrashTally(0, 0, false);
 
     /**
      * A deployment replaces what it stops, so new connections make up for lost ones, unless new processes keep dying too.
@@ -22,7 +24,15 @@ record CrashTally(int died, int instances, boolean failing) {
      * @param connected the time of each present connection, by instance
      */
     static CrashTally count(CrashReport.Suspect suspect, List<Loss> losses, Map<String, Long> connected) {
-        return countAt(suspect.reachedMillis(), suspect, losses, connected);
+        CrashTally tally = countAt(suspect.reachedMillis(), suspect, losses, connected);
+        return tally.died == 1 && losses.stream().allMatch(CrashTally::mayBeJob) ? NONE : tally;
+    }
+
+    private static boolean mayBeJob(Loss loss) {
+        return loss.exited()
+                && !loss.failedStart()
+                && loss.newProcess()
+                && loss.lostMillis() - loss.connectedMillis() < JOB_MILLIS_MAX;
     }
 
     /** Counts the processes that have started with the release, as after a deployment. A single one may have been a job. */
@@ -30,9 +40,9 @@ record CrashTally(int died, int instances, boolean failing) {
         List<Loss> later = losses.stream()
                 .filter(each -> each.newProcess() && each.connectedMillis() > suspect.reachedMillis())
                 .toList();
-        CrashTally none = new CrashTally(0, 0, false);
+
         // Undoing the first release of a file would leave a new application without it.
-        if (later.isEmpty() || suspect.created()) return none;
+        if (later.isEmpty() || suspect.created()) return NONE;
         return LongStream.of(
                         later.stream().mapToLong(Loss::lostMillis).min().orElseThrow() - 1,
                         later.stream().mapToLong(Loss::connectedMillis).max().orElseThrow())
@@ -40,7 +50,7 @@ record CrashTally(int died, int instances, boolean failing) {
                 .filter(each ->
                         each.isAlarming() && (each.died > 1 || later.stream().anyMatch(Loss::failedStart)))
                 .findFirst()
-                .orElse(none);
+                .orElse(NONE);
     }
 
     /** Counts the instances that were connected at a moment at which the release was current. */

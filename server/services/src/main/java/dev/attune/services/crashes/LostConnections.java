@@ -38,6 +38,7 @@ public final class LostConnections {
      * @param overlays the overlays in which the instance looks for files
      * @param newProcess whether it was the first connection of its process
      * @param failedStart whether the process ended after it had reported a failed start
+     * @param exited whether it ended itself, with an exit code that is not known
      */
     public record Loss(
             String instance,
@@ -45,7 +46,8 @@ public final class LostConnections {
             boolean newProcess,
             long connectedMillis,
             long lostMillis,
-            boolean failedStart) {}
+            boolean failedStart,
+            boolean exited) {}
 
     public LostConnections(Clock clock) {
         this.clock = clock;
@@ -113,6 +115,7 @@ public final class LostConnections {
         private final Voters.Seat next;
         private final long connectedMillis = clock.millis();
         private volatile boolean ended;
+        private volatile boolean exited;
         private volatile long failedMillis;
 
         WatchedSeat(InstanceSpec spec, boolean newProcess, Voters.Seat next) {
@@ -145,11 +148,18 @@ public final class LostConnections {
                         newProcess,
                         connectedMillis,
                         clock.millis(),
-                        hasJustFailed());
+                        hasJustFailed(),
+                        exited);
                 ended = true;
                 add(new InstanceScope(spec.environment(), spec.application()), now);
             }
             next.left();
+        }
+
+        @Override
+        public void exiting() {
+            exited = true;
+            next.exiting();
         }
 
         @Override

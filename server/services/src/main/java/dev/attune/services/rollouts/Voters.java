@@ -51,6 +51,9 @@ public interface Voters {
         /** Reports, just before {@link #left}, that the client has closed the subscription on purpose. */
         default void departed() {}
 
+        /** Reports that its process ends itself. No write that it has yet to apply is the cause, but an earlier one may be. */
+        default void exiting() {}
+
         /** Reports that the subscription has ended. */
         void left();
     }

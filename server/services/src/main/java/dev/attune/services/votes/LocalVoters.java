@@ -173,6 +173,12 @@ public final class LocalVoters {
         }
 
         @Override
+        public void exiting() {
+            voter.departed = true;
+            inRollouts.exiting();
+        }
+
+        @Override
         public void departed() {
             voter.departed = true;
             inRollouts.departed();

@@ -238,6 +238,16 @@ final class CrashDetectorTest {
         assertThat(pass(60)).extracting(CrashInfo::undo).containsExactly("attune rollback prod --write " + write);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void processesThatEndThemselves_areReported_exceptASingleJob(int count) {
+        fleet.subList(count, 5).forEach(Connection::depart);
+        fleet.forEach(each -> each.seat.exiting());
+        fleet.forEach(Connection::lose);
+
+        assertThat(pass(60)).hasSize(count - 1);
+    }
+
     @Test
     void orderlyStop_isNoCrash() {
         fleet.forEach(Connection::depart);

@@ -573,8 +573,11 @@ final class ConfigFeed extends Stream {
     }
 
     private void applyDeferred(ConfigChange change) {
+        // The rollback of one write must not spare another its checks.
+        boolean back =
+                undoing && change.after().listWritesSince(change.before()).isEmpty();
         if (!closed)
-            applyAndReport(new Notification(change, undoing, reporter.usage().advance()));
+            applyAndReport(new Notification(change, back, reporter.usage().advance()));
     }
 
     /** See {@link Config#onRestart}. */

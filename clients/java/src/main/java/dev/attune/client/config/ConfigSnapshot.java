@@ -183,6 +183,15 @@ public final class ConfigSnapshot {
         return new ConfigSnapshot(revision, source, receivedMillis, received, order, layers, changes, openWrites);
     }
 
+    /** Returns this snapshot without an open write, whose files come from earlier snapshots instead. */
+    ConfigSnapshot withoutWrite(long write, Map<String, ConfigSnapshot> sources) {
+        TreeMap<String, FileContent> earlier = new TreeMap<>(received);
+        sources.forEach((name, source) -> earlier.compute(name, (same, replaced) -> source.received.get(name)));
+        Set<Long> open = new TreeSet<>(openWrites().orElse(Set.of()));
+        open.remove(write);
+        return new ConfigSnapshot(revision, source, receivedMillis, earlier, order, layers, heldBack, open);
+    }
+
     HeldBack heldBack() {
         return heldBack;
     }

@@ -80,7 +80,7 @@ record HeldBack(String reason, Map<String, HeldFile> files) {
         return new ConfigChange(change.before(), change.after().holdBack(new HeldBack(earlier.reason, files)));
     }
 
-    private static boolean isSame(@Nullable FileContent one, @Nullable FileContent other) {
+    static boolean isSame(@Nullable FileContent one, @Nullable FileContent other) {
         return one == null || other == null ? one == null && other == null : one.showsSameAs(other);
     }
 

@@ -29,6 +29,8 @@ final class RestartPart {
     // all programs together.
     private static final Duration EXPECTED_DIRECTIVE_WAIT = Duration.ofSeconds(60);
 
+    // A checked write ends or becomes a rollout within this time.
+    private static final Duration HANDOVER_WAIT = Duration.ofSeconds(10);
     // By default, a rollout waits 30 seconds for the response.
     private static final Duration BASELINE_TIMEOUT = Duration.ofSeconds(20);
 
@@ -46,7 +48,15 @@ final class RestartPart {
     private volatile @Nullable RestartCheck check;
     // Hides secrets in the reason of a failed check.
     private volatile UnaryOperator<String> mask = UnaryOperator.identity();
+    // From what the program has to the latest state.
     private @Nullable ConfigChange deferred;
+    private final DeferredWrites waiting = new DeferredWrites();
+    // The writes for which a directive has announced a turn.
+    private final Set<Long> promised = new HashSet<>();
+    // The rollout that has last asked for a rollback.
+    private long undone;
+    // Whether the directive that is being handled needs a turn.
+    private boolean needsTurn;
 
     // Incremented to cancel the wait for a directive.
     private long waits;
@@ -149,7 +159,7 @@ final class RestartPart {
 
     /** Returns the narrowest scope that restarts this instance now. */
     RestartScope findNeed() {
-        if (deferred != null) return RestartScope.SUPERVISED;
+        if (needsTurn) return RestartScope.SUPERVISED;
         if (!stopsProcess()) return RestartScope.NONE;
         RestartScope need = reporter.findRestartNeed();
         return forced && need == RestartScope.NONE ? RestartScope.ALL : need;
@@ -157,6 +167,8 @@ final class RestartPart {
 
     /** Returns {@code change} merged with the deferred change, which it replaces. */
     ConfigChange takeWithDeferred(ConfigChange change) {
+        if (restartable && role == SubscriptionRole.SUPERVISOR) waiting.received(change);
+        promised.retainAll(change.after().openWrites().orElse(Set.of()));
         ConfigChange earlier = deferred;
         deferred = null;
         return earlier == null ? change : new ConfigChange(earlier.before(), change.after());
@@ -179,32 +191,60 @@ final class RestartPart {
         return true;
     }
 
-    /** Applies the deferred change if the directive allows it, or else keeps it until the instance's turn. */
+    /** Applies the part of the deferred change that belongs to a directive if that allows it, or else keeps it until the instance's turn. */
     void directed(Directive directive) {
         boolean switches = directive.kind() == Directive.Kind.COMMIT || directive.kind() == Directive.Kind.REVERT;
         if (switches && directive.restarts() == RestartScope.ALL) forcing.add(directive.rollout());
         forced = forcing.contains(directive.rollout());
 
-        if (switches && directive.restarts() != RestartScope.NONE) waits++;
-        else if (switches || directive.kind() == Directive.Kind.RESTART) applyDeferred();
+        if (directive.kind() == Directive.Kind.REVERT) undone = directive.rollout();
+        needsTurn = false;
+        ConfigChange all = deferred;
+        if (all == null || !(switches || directive.kind() == Directive.Kind.RESTART)) return;
+        Directive.Subject subject = directive.subject();
+        if (hasMissedVote(directive, all.after())) {
+            awaitDirective(HANDOVER_WAIT);
+            return;
+        }
+        ConfigSnapshot own = waiting.leaveOut(
+                all.after(), write -> subject == null || write != subject.write(), undone == directive.rollout());
+        if (switches && directive.restarts() != RestartScope.NONE) {
+            needsTurn = !new ConfigChange(all.before(), own).changedFiles().isEmpty();
+            if (subject != null) promised.add(subject.write());
+            waits++;
+        } else {
+            load(all, own);
+        }
+        // What is left must not depend on a turn that nobody has announced.
+        if (!needsTurn && deferred != null) awaitDirective(EXPECTED_DIRECTIVE_WAIT);
+    }
+
+    /** A host that is busy with the turn of one write votes too late on the next. Only the rollout of that write can offer it a turn. */
+    private static boolean hasMissedVote(Directive directive, ConfigSnapshot latest) {
+        return directive.rollout() >= Directive.FIRST_WRITE
+                && directive.restarts() == RestartScope.NONE
+                && latest.openWrites().orElse(Set.of()).size() > 1;
     }
 
     /** The rollout may have ended while there was no connection. Otherwise the node repeats its directive. */
     void reconnected() {
+        promised.clear();
         if (deferred != null) awaitDirective(EXPECTED_DIRECTIVE_WAIT);
     }
 
     private void awaitDirective(Duration timeout) {
         long wait = ++waits;
         runAfter(timeout, () -> {
-            if (wait == waits) applyDeferred();
+            ConfigChange all = deferred;
+            if (wait == waits && all != null)
+                load(all, waiting.leaveOut(all.after(), write -> promised.contains(write), false));
         });
     }
 
-    private void applyDeferred() {
-        ConfigChange change = deferred;
-        deferred = null;
-        if (change != null) apply.accept(change);
+    private void load(ConfigChange all, ConfigSnapshot part) {
+        deferred = part == all.after() ? null : new ConfigChange(part, all.after());
+        waiting.markLoaded(part);
+        apply.accept(new ConfigChange(all.before(), part));
     }
 
     private void runAfter(Duration delay, Runnable task) {

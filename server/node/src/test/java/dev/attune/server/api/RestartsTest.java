@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restarts on a real node. An instance is a client of the SDK that is closed and opened again. */
 @Timeout(180)
@@ -249,6 +251,41 @@ final class RestartsTest extends OrdersOnNode {
         firstIsUp.countDown();
         assertThat(phaseAtEnd("exec", number)).isEqualTo("COMMITTED");
         assertThat(events).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "good-first, good, b.yaml, bad",
+        "bad-first, bad, b.yaml, good",
+        "good-in-file, good, a.yaml, bad",
+        "bad-in-file, bad, a.yaml, good"
+    })
+    void writeDuringTheTurnsOfAnother_isLoadedOnlyInItsOwn(String environment, String first, String file, String second)
+            throws Exception {
+        put(environment, "a.yaml", "a: 1\n");
+        put(environment, "b.yaml", "b: 1\n");
+        mayStop = new CompletableFuture<>();
+        for (String id : List.of("a", "b", "c"))
+            connect().supervise(InstanceSpec.of(id, environment, "orders").restartable(), new ConfigParticipant() {
+                @Override
+                public void apply(ConfigChange change) {
+                    if (change.oldValue("a").isEmpty()) return;
+                    boolean bad = change.after().keys().containsKey("bad");
+                    if (bad || change.changedKeys().contains("good")) events.add(bad ? "bad" : id);
+                    mayStop.join();
+                    if (bad) throw new IllegalStateException("502");
+                }
+            });
+
+        call("PUT", path(environment, "a.yaml") + "/keys/" + first, "1");
+        await().until(() -> !events.isEmpty());
+        assertThat(call("PUT", path(environment, file) + "/keys/" + second, "1").statusCode())
+                .isEqualTo(202);
+        mayStop.complete(true);
+
+        assertThat(phaseAtEnd(environment, first.equals("good") ? 1 : 2)).isEqualTo("COMMITTED");
+        assertThat(phaseAtEnd(environment, first.equals("good") ? 2 : 1)).isEqualTo("ROLLED_BACK");
+        assertThat(events).containsExactlyInAnyOrder("a", "b", "c", "bad");
     }
 
     /** Starts an application whose health is that of its port, and which passes if it is no worse than its predecessor. */

@@ -63,7 +63,13 @@ final class WriteOutcomeTest extends VotingFixture {
     @Test
     @DisplayName("R13: a process that starts with the release does not confirm it")
     void writeWhoseOnlyVoterEnds_isRolledBack() throws Exception {
-        Config voter = connect("i1", new SlowApplier());
+        connect("i1", new Pool() {
+            @Override
+            public void apply(ConfigChange change) {
+                awaitUnblocked();
+                clients.get(0).close();
+            }
+        });
         startOpenWrite();
         assertThat(rest().send(
                                 "DELETE",
@@ -72,7 +78,8 @@ final class WriteOutcomeTest extends VotingFixture {
                         .statusCode())
                 .as("purge")
                 .isIn(412, 429);
-        voter.close();
+        unblocked.countDown();
+        await().forever().until(() -> !clients.get(0).isConnected());
         Config successor = connect("i1", new Pool());
 
         await().forever().until(() -> successor.getString("size", "").equals("1"));

@@ -1,5 +1,6 @@
 package dev.attune.spring.source;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,7 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
                     binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
                     InstanceIdentity.readLabels(binder),
                     binder.bind("attune.observer", Boolean.class).orElse(false));
+            if (binder.bind("attune.start.timeout", Duration.class).isBound()) open.markStartTimeoutSet();
         }
         open.name(binder.bind("spring.application.name", String.class).orElse(""));
         return open;

@@ -70,6 +70,7 @@ public final class AttuneConnection implements AutoCloseable {
     private boolean released;
     private volatile boolean starting;
     private volatile boolean mandatory;
+    private volatile boolean hasStartTimeout;
     private HostIdentity.@Nullable Reservation stableId;
 
     /** A subscription, and the handle that pauses its updates during startup. */
@@ -184,8 +185,7 @@ public final class AttuneConnection implements AutoCloseable {
             builder.endpoints(properties.endpoints())
                     .waitForSlowNodes(mandatory)
                     .signalInterval(signalProperties.interval());
-            if (properties.start().timeout() != null)
-                builder.startTimeout(properties.start().timeout());
+            if (hasStartTimeout) builder.startTimeout(properties.start().timeout());
             String token = properties.token();
             Path file = properties.tokenFile();
             // An empty token counts as unset if there is a token file, because an empty variable often means "none".
@@ -248,6 +248,11 @@ public final class AttuneConnection implements AutoCloseable {
     /** Records that the start fails without a configuration. */
     void markMandatory() {
         mandatory = true;
+    }
+
+    /** Records that the user has set the start timeout, so that no start waits longer. */
+    void markStartTimeoutSet() {
+        hasStartTimeout = true;
     }
 
     void setStarting(boolean starting) {

@@ -78,12 +78,14 @@ public record AttuneProperties(
     /**
      * Startup settings for when no node responds.
      *
-     * @param timeout How long to wait for a node that is connected, or when there is no offline cache. Defaults to 5 seconds. Without a cache, it is 30 seconds if a node is catching up, or is slow and the import is not optional.
+     * @param timeout How long to wait for a node that is connected, or when there is no offline cache. If it is not set, a start without a cache waits up to 30 seconds for a node that is catching up, and for a slow one unless the import is optional.
      * @param localCopies Whether to keep an offline cache, which is used when no node responds at startup.
      * @param directory Directory of the offline cache. Defaults to .attune/snapshots in the home directory.
      */
     public record Start(
-            @Nullable Duration timeout, @DefaultValue("true") boolean localCopies, @Nullable Path directory) {}
+            @DefaultValue("5s") Duration timeout,
+            @DefaultValue("true") boolean localCopies,
+            @Nullable Path directory) {}
 
     /**
      * Settings for live updates of the running application.

@@ -59,7 +59,18 @@ jobs:
           report=$RUNNER_TEMP/report.md
           [ -s "$report" ] || echo "Attune could not check this commit. See the job's log." > "$report"
           cat "$report" >> "$GITHUB_STEP_SUMMARY"
-          gh pr comment "$NUMBER" --body-file "$report"
+          # A later push finds the comment by its marker, and updates it.
+          marker='<!-- attune prod -->'
+          issues=$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues
+          api() { curl -fsS -H "Authorization: Bearer $GH_TOKEN" "$@"; }
+          id=$(api "$issues/$NUMBER/comments?per_page=100" |
+            jq --arg marker "$marker" 'first(.[] | select(.user.type == "Bot" and (.body | startswith($marker))) | .id)')
+          jq -Rs --arg marker "$marker" '{body: ($marker + "\n" + .)}' "$report" > "$report.json"
+          if [ -n "$id" ]; then
+            api -o /dev/null -X PATCH --data-binary "@$report.json" "$issues/comments/$id"
+          else
+            api -o /dev/null --data-binary "@$report.json" "$issues/$NUMBER/comments"
+          fi
 
       - name: Apply
         if: github.event_name == 'push'

@@ -1,6 +1,6 @@
 # Save as .gitlab-ci.yml. The manual's page "Pipelines" has the variables and the trust rules.
 .attune:
-  image: buildpack-deps:bookworm-curl
+  image: buildpack-deps:bookworm-scm
   # The identity token lasts as long as this timeout. Without one, it lasts five minutes.
   timeout: 1h
   id_tokens:
@@ -23,14 +23,27 @@ forecast:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
       changes: [config/**/*]
   script:
+    # GitLab checks out only the branch, which may lack later merges.
+    - git fetch origin "$CI_MERGE_REQUEST_TARGET_BRANCH_NAME"
+    - git -c user.name=Attune -c user.email=attune@localhost merge -m "Merge $CI_COMMIT_SHA with its target" FETCH_HEAD
     - attune apply prod config --prune --dry-run --markdown report.md
   after_script:
     # The job's own token may not comment. Without COMMENT_TOKEN, the merge request only links to the report.
     - |
       [ -s report.md ] || echo "Attune could not check this commit. See the job's log." > report.md
       if [ -n "$COMMENT_TOKEN" ]; then
-        curl -fsS -o /dev/null -H "PRIVATE-TOKEN: $COMMENT_TOKEN" --data-urlencode body@report.md \
-          "$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
+        command -v jq || { apt-get update -q && apt-get install -qy jq; }
+        # A later push finds the comment by its marker, and updates it.
+        marker='<!-- attune prod -->'
+        notes=$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes
+        api() { curl -fsS -H "PRIVATE-TOKEN: $COMMENT_TOKEN" "$@"; }
+        id=$(api "$notes?sort=asc&per_page=100" | jq --arg marker "$marker" 'first(.[] | select(.body | startswith($marker)) | .id)')
+        jq -Rs --arg marker "$marker" '{body: ($marker + "\n" + .)}' report.md > report.json
+        if [ -n "$id" ]; then
+          api -o /dev/null -X PUT --json @report.json "$notes/$id"
+        else
+          api -o /dev/null --json @report.json "$notes"
+        fi
       fi
   artifacts:
     when: always

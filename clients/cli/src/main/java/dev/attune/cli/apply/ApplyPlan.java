@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes the valid files, in the order of their release
  * @param problems the files that cannot be released
  * @param releasing the number of files whose desired content is in a rollout
+ * @param conditions the approvals and freezes that the release would meet; only in a dry run
  * @param ownership the files that the source adopts and forgets, and the changes that it tracked before this run
  * @param rollouts the running rollouts that deliver values of the source, and the obsolete ones. A plan for a release has stopped those
  * @param commit the commit to record as applied; null if there is no new one
@@ -28,6 +29,7 @@ public record ApplyPlan(
         int unchanged,
         int releasing,
         List<String> notes,
+        List<String> conditions,
         SourceUpdate ownership,
         List<SourceRollout> rollouts,
         @Nullable AppliedCommit commit) {

@@ -53,6 +53,7 @@ public final class ApplyPlanner {
     private final List<PlannedFile> differing = new ArrayList<>();
     private final Set<FileProblem> problems = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private final Set<String> conditions = new LinkedHashSet<>();
     private final List<ManagedPath> adopt = new ArrayList<>();
     private final List<String> forget = new ArrayList<>();
     private final Map<Long, SourceRollout> rollouts = new TreeMap<>();
@@ -145,6 +146,7 @@ public final class ApplyPlanner {
                 unchanged,
                 releasing,
                 remarks.stream().distinct().toList(),
+                List.copyOf(conditions),
                 new SourceUpdate(adopt, forget, state.changes()),
                 List.copyOf(rollouts.values()),
                 commit.newest());
@@ -176,7 +178,8 @@ public final class ApplyPlanner {
 
     /** Replaces the result of an earlier comparison. */
     private void compareAll(SourceState state, PruneRule prune) throws IOException, InterruptedException {
-        List.of(differing, problems, notes, adopt, forget, rollouts.values()).forEach(Collection::clear);
+        List.of(differing, problems, notes, conditions, adopt, forget, rollouts.values())
+                .forEach(Collection::clear);
         unchanged = 0;
         releasing = 0;
         compare(deletions).forEach(this::add);
@@ -306,6 +309,8 @@ public final class ApplyPlanner {
                                         .toList())
                                 .toList()));
                 problems.addAll(response.problems());
+                ApiValues.orEmpty(response.warnings()).forEach(each -> notes.add("warning: " + each));
+                conditions.addAll(ApiValues.orEmpty(response.conditions()));
                 for (ValidChange change : response.changes()) {
                     List<PlannedFile> files = change.paths().stream()
                             .flatMap(path -> Stream.ofNullable(own.get(path)))

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of the instances' vote on content that is not published.
@@ -53,6 +54,15 @@ public record DryRunVote(Outcome outcome, String summary, List<VoteResponse.Key>
                             + each.tuned() + ", and this change replaces that value");
         }
         return new DryRunVote(outcome, summary, forecast, warnings);
+    }
+
+    /** Returns this vote with further warnings. */
+    public DryRunVote warn(List<String> warnings) {
+        return new DryRunVote(
+                outcome,
+                summary,
+                forecast,
+                Stream.concat(gaps.stream(), warnings.stream()).toList());
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */

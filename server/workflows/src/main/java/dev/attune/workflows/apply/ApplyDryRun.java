@@ -1,6 +1,7 @@
 package dev.attune.workflows.apply;
 
 import dev.attune.access.Principal;
+import dev.attune.api.ApiValues;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.FileProblem;
@@ -12,6 +13,7 @@ import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.StoredPointers;
@@ -28,8 +30,11 @@ import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.store.Command;
 import dev.attune.store.StagedTxn;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Releases changes into a {@link DryRunKeyspace}, and so applies every check of a real release. One step runs at a time. */
 final class ApplyDryRun {
@@ -46,6 +51,9 @@ final class ApplyDryRun {
     private final ReleaseMetadata metadata;
     private final List<ValidChange> valid = new ArrayList<>();
     private final List<FileProblem> problems = new ArrayList<>();
+    private final List<FileMove> moves = new ArrayList<>();
+    private final Set<String> conditions = new LinkedHashSet<>();
+    private final List<String> emptySecrets = new ArrayList<>();
 
     ApplyDryRun(
             DryRunKeyspace keyspace,
@@ -68,7 +76,32 @@ final class ApplyDryRun {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
         preparer.findObsoleteRollouts(changes.stream().flatMap(List::stream).toList());
         for (List<DesiredFile> each : changes) check(each, source.selectRules(rules, each));
-        return new DryRunResponse(valid, problems);
+        return new DryRunResponse(valid, problems, null, null);
+    }
+
+    /** Works like {@link #run}, and adds what only a release would otherwise report. */
+    DryRunResponse preview(List<List<DesiredFile>> changes) {
+        run(changes);
+        return new DryRunResponse(
+                valid,
+                problems,
+                pipeline.effects().describe(moves).map(List::of).orElse(null),
+                ApiValues.emptyToNull(List.copyOf(conditions)));
+    }
+
+    /** Returns a warning for each secret that the valid files would release without a value. */
+    List<String> describeEmptySecrets() {
+        return emptySecrets;
+    }
+
+    private void addConditions(EnvironmentSettings rules) {
+        if (rules.approvals() > 0)
+            conditions.add("The release needs " + rules.approvals()
+                    + (rules.approvals() == 1 ? " approval" : " approvals") + " in Attune.");
+        rules.freeze(metadata.timeMillis())
+                .ifPresent(
+                        freeze -> conditions.add("Releases are frozen until " + Instant.ofEpochMilli(freeze.toMillis())
+                                + (freeze.reason().isEmpty() ? "." : ": " + freeze.reason())));
     }
 
     private void endRollouts(Coordinate file) {
@@ -96,6 +129,7 @@ final class ApplyDryRun {
         }
         files.forEach(each -> endRollouts(each.file()));
         release(files);
+        if (files.stream().anyMatch(PreparedFile::needsChange)) addConditions(rules);
     }
 
     private void report(DesiredFile file, RuntimeException failure) {
@@ -135,6 +169,10 @@ final class ApplyDryRun {
             return;
         }
         Futures.await(keyspace.write(new Command.Mutate(null, txn)));
+        moves.addAll(checked.listMoves());
+        for (PreparedFile each : files)
+            each.listEmptySecrets()
+                    .forEach(key -> emptySecrets.add("the secret " + key + " of " + each.file() + " would be empty"));
         valid.add(new ValidChange(
                 files.stream().map(each -> each.desired().path()).toList(),
                 result.policy().map(PolicyRollout::policy).orElse("")));

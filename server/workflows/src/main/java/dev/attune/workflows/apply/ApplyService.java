@@ -244,7 +244,8 @@ public final class ApplyService {
             all.requireNotFrozen(audit.millis());
             change.forEach(each -> caller.require(source.file(each.path()), Verb.RELEASE));
         }
-        return startDryRun(caller, source, request, catchUp(source)).run(request.changes());
+        ApplyDryRun dryRun = startDryRun(caller, source, request, catchUp(source));
+        return request.release() ? dryRun.run(request.changes()) : dryRun.preview(request.changes());
     }
 
     /**
@@ -264,7 +265,7 @@ public final class ApplyService {
                 ? DryRunVote.unchecked("the environment's strategy is immediate")
                         .warnOfTunedValues(declared, writes, revision)
                 : pipeline.voteOnDryRun(source.environment(), writes, revision);
-        return vote.toResponse(caller, source.environment());
+        return vote.warn(dryRun.describeEmptySecrets()).toResponse(caller, source.environment());
     }
 
     private ApplyDryRun startDryRun(Principal caller, SourceRef source, DryRunRequest request, ReadLevel level) {

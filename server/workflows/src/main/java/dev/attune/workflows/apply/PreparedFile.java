@@ -201,6 +201,16 @@ record PreparedFile(
         return warnings;
     }
 
+    /** Returns the keys of the secrets that a release would create without a value. */
+    List<String> listEmptySecrets() {
+        Bytes given = FilePreparer.decode(desired);
+        List<String> keys = new ArrayList<>(effects.unsetSecrets);
+        if (state == DriftState.NEW && NamedSecrets.mayOccurIn(given))
+            keys.addAll(NamedSecrets.list(
+                    Document.storedOrBinary(file.file(), settings.formatOf(file.file()), given, NodeLimits.parsing())));
+        return keys;
+    }
+
     private Document parse(Bytes version) {
         return Document.stored(file.file(), settings.formatOf(file.file()), version, NodeLimits.parsing());
     }

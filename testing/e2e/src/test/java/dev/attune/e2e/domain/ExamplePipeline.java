@@ -21,12 +21,6 @@ import java.util.Objects;
  * @param variables those that a team sets
  */
 record ExamplePipeline(MockCiService service, GitRepository git, Map<String, String> variables) {
-    private static final String GH =
-            """
-            #!/bin/sh
-            [ "$GH_TOKEN $1 $2 $3 $4" = "commenter pr comment 7 --body-file" ] && cp "$5" "$RUNNER_TEMP/comment"
-            """;
-
     /** Runs the GitHub workflow for a merge or a pull request, and returns the result of its first failed step, or else of its last. */
     ProcessResult runOnGitHub(boolean merged) throws Exception {
         JsonNode workflow = read("github-actions.yml");
@@ -43,7 +37,7 @@ record ExamplePipeline(MockCiService service, GitRepository git, Map<String, Str
                 "ref",
                 merged ? "refs/heads/main" : "refs/pull/7/merge");
         Path job = Files.createTempDirectory(git.path().getParent(), "job");
-        writeProgram(job.resolve("gh"), GH);
+
         Path paths = Files.writeString(job.resolve("paths"), job + "\n");
         ProcessResult outcome = new ProcessResult(0, "", "");
         for (JsonNode step : workflow.at("/jobs/attune/steps")) {
@@ -55,6 +49,10 @@ record ExamplePipeline(MockCiService service, GitRepository git, Map<String, Str
                         .environment(expand(step.path("env")))
                         .environment(service.identityVariables())
                         .environment(Map.of(
+                                "GITHUB_API_URL",
+                                service.url(),
+                                "GITHUB_REPOSITORY",
+                                "acme/config",
                                 "RUNNER_TEMP",
                                 job.toString(),
                                 "GITHUB_PATH",
@@ -66,7 +64,6 @@ record ExamplePipeline(MockCiService service, GitRepository git, Map<String, Str
                 if (outcome.code() == 0) outcome = result;
             }
         }
-        if (Files.exists(job.resolve("comment"))) service.comments.add(Files.readString(job.resolve("comment")));
         return outcome;
     }
 
@@ -79,12 +76,16 @@ record ExamplePipeline(MockCiService service, GitRepository git, Map<String, Str
         service.claims = Map.of(
                 "sub",
                 "project_path:acme/config:ref_type:branch:ref:" + (merged ? "main" : "topic"),
+                "pipeline_source",
+                merged ? "push" : "merge_request_event",
                 "project_id",
                 "34");
         Path job = Files.createTempDirectory(git.path().getParent(), "job");
         git.cloneTo(job.resolve("work"), shared.at("/variables/GIT_DEPTH").asInt(1));
         Map<String, String> all = new HashMap<>(variables);
         all.putAll(Map.of(
+                "CI_MERGE_REQUEST_TARGET_BRANCH_NAME",
+                "main",
                 "COMMENT_TOKEN",
                 "commenter",
                 "CI_API_V4_URL",

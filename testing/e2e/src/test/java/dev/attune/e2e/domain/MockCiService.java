@@ -2,6 +2,7 @@ package dev.attune.e2e.domain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -18,7 +19,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URLDecoder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -60,15 +60,31 @@ final class MockCiService implements AutoCloseable {
                 yield JSONObjectUtils.toJSONString(Map.of(
                         "value", sign(exchange.getRequestURI().getQuery().replace("api-version=2.0&audience=", ""))));
             }
-            case "/projects/34/merge_requests/7/notes" -> {
-                if (!"commenter".equals(exchange.getRequestHeaders().getFirst("PRIVATE-TOKEN"))) yield "";
-                comments.add(URLDecoder.decode(
-                        new String(exchange.getRequestBody().readAllBytes(), UTF_8).substring("body=".length()),
-                        UTF_8));
-                yield "{}";
-            }
-            default -> "";
+            default -> respondToCommenter(exchange);
         };
+    }
+
+    private String respondToCommenter(HttpExchange exchange) throws IOException {
+        var headers = exchange.getRequestHeaders();
+        if (!"commenter".equals(headers.getFirst("PRIVATE-TOKEN"))
+                && !"Bearer commenter".equals(headers.getFirst("Authorization"))) return "";
+        var json = new ObjectMapper();
+        String body = json.readTree(exchange.getRequestBody()).path("body").asText();
+        switch (exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath()) {
+            case "GET /projects/34/merge_requests/7/notes", "GET /repos/acme/config/issues/7/comments" -> {
+                return json.writeValueAsString(comments.stream()
+                        .map(each -> Map.of("id", 5, "body", each, "user", Map.of("type", "Bot")))
+                        .toList());
+            }
+            case "POST /projects/34/merge_requests/7/notes", "POST /repos/acme/config/issues/7/comments" ->
+                comments.add(body);
+            case "PUT /projects/34/merge_requests/7/notes/5", "PATCH /repos/acme/config/issues/comments/5" ->
+                comments.set(0, body);
+            default -> {
+                return "";
+            }
+        }
+        return "{}";
     }
 
     String url() {

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example pipelines with the trust rules of their guide, against a node with one running instance. */
-@Needs({"git", "curl"})
+@Needs({"git", "curl", "jq"})
 @SuppressWarnings("NullAway.Init")
 final class PipelinesIT {
     private static final String FILE = "config/shop/default/a.properties";
@@ -107,6 +107,16 @@ final class PipelinesIT {
                         "ATTUNE_CLI_SHA256",
                         publishCli()));
         git.branch();
+        if (issuer.contains("gitlab")) {
+            git.run("eve", "checkout", "main");
+            git.commit("eve", "config/shop/default/later.properties", "a=1\n");
+            git.run("ann", "checkout", "topic");
+        }
+        git.commit("ann", FILE, "size=5\npassword={secret}\n");
+        run(pipeline, issuer, false);
+        assertThat(service.comments.get(0).contains("later.properties"))
+                .as("the GitLab job merges the target")
+                .isEqualTo(issuer.contains("gitlab"));
         git.commit("ann", FILE, "size=2\npassword={secret}hunter3\nsizee=``` @all\n");
 
         run(pipeline, issuer, false);
@@ -121,6 +131,7 @@ final class PipelinesIT {
                         " ````diff\n",
                         " +size=2\n",
                         "(new secret)")
+                .containsPattern("Commit [0-9a-f]{40}")
                 .doesNotContain("hunter");
         assertThat(new InProcessCli(directory, node.cli().endpoints(), service.sign("attune"))
                         .run("", "set", "prod/shop/a.properties", "size", "3")
@@ -132,7 +143,10 @@ final class PipelinesIT {
         String id = run(pipeline, issuer, true).replaceFirst("(?s).*attune change approve prod (\\w+).*", "$1");
 
         assertThat(author.refused("", "change", "approve", "prod", id)).contains("author of the commit");
-        node.as("max", "publisher").ok("", "change", "approve", "prod", id);
+        assertThat(node.as("max", "publisher")
+                        .run("", "change", "approve", "prod", id)
+                        .text())
+                .contains("attune change release prod " + id);
         assertThat(run(pipeline, issuer, true)).contains("Released as change " + id);
         await().atMost(TIMEOUT).until(() -> instance.getInt("size", 0) == 2);
     }

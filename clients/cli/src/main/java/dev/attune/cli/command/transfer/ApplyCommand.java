@@ -26,6 +26,7 @@ import dev.attune.cli.mirror.SpringConfigServer;
 import dev.attune.cli.mirror.SpringVerifier;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.ForecastText;
+import dev.attune.cli.repository.GitHistory;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -257,7 +258,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         if (markdown != null)
             Files.writeString(
                     context.workingDirectory().resolve(markdown),
-                    PlanMarkdown.describe(environment, plan, vote, !noDiff));
+                    PlanMarkdown.describe(environment, content.history().map(GitHistory::head), plan, vote, !noDiff));
         if (!context.json()) PlanText.describe(result, environment).forEach(context.terminal()::print);
         boolean delivered = release && plan.problems().isEmpty() && rollouts.awaitContinuing(context, source, plan);
         if (context.json())

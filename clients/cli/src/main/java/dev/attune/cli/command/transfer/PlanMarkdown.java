@@ -7,12 +7,18 @@ import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.cli.output.Markdown;
+import dev.attune.cli.repository.GitBranch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Formats a dry run as a comment for a pull request. */
 final class PlanMarkdown {
     // A comment on GitHub has at most 65,536 characters.
     private static final int LENGTH_MAX = 60_000;
+    private static final int KEYS_SHOWN_MAX = 20;
+    private static final String WARNING = "warning: ";
 
     private final StringBuilder text = new StringBuilder();
     private int omitted;
@@ -20,20 +26,36 @@ final class PlanMarkdown {
     private PlanMarkdown() {}
 
     /** @param vote null if the instances were not asked */
-    static String describe(String environment, ApplyPlan plan, @Nullable VoteResponse vote, boolean diffs) {
+    static String describe(
+            String environment,
+            Optional<GitBranch.Commit> commit,
+            ApplyPlan plan,
+            @Nullable VoteResponse vote,
+            boolean diffs) {
         var report = new PlanMarkdown();
-        report.add("### Attune, " + Markdown.inline(environment) + ": " + judge(plan, vote) + "\n\n"
-                + PlanText.summarize(plan) + "\n");
+        report.add("### Attune, " + Markdown.inline(environment) + ": " + judge(plan, vote) + "\n");
+        commit.ifPresent(each -> report.add("Commit " + each.id() + ": " + Markdown.inline(each.subject()) + "\n"));
+        report.add(PlanText.summarize(plan) + "\n");
+        // The most important entries come first, because a long report is truncated.
         plan.problems().forEach(each -> report.addItem("**Invalid:**", each.path() + ": " + each.problem()));
-        if (vote != null) report.addVote(vote);
-        plan.notes().forEach(each -> report.addItem("Note:", each));
-        plan.imported().skipped().forEach(each -> report.addItem("Left out:", each.path() + ": " + each.reason()));
-        for (PlannedFile each : plan.files()) {
-            String diff = (each.drift().settingsChanged() ? "settings: " + PlanText.settings(each) + "\n" : "")
-                    + (diffs ? PlanText.diff(each) : "");
-            report.add("\n#### " + each.action() + " " + Markdown.inline(FileAddress.show(each.file()))
-                    + (diff.isEmpty() ? "" : "\n\n" + Markdown.block("diff", diff)));
+        plan.files().stream()
+                .filter(PlannedFile::isDeletion)
+                .forEach(each -> report.addItem("**Deletes:**", FileAddress.show(each.file())));
+        PlanText.listConditions(plan).forEach(each -> report.addItem("**After the merge:**", each));
+        List<String> importNotes = new ArrayList<>();
+        for (String each : plan.notes()) {
+            if (each.startsWith(WARNING)) report.addItem("**Warning:**", each.substring(WARNING.length()));
+            else if (plan.imported().notes().contains(each)) importNotes.add(toItem("Note:", each));
+            else report.addItem("Note:", each);
         }
+        if (vote != null) report.addVote(vote);
+        report.addFolded(
+                "Changed files",
+                plan.files().stream().map(each -> describe(each, diffs)).toList());
+        plan.imported()
+                .skipped()
+                .forEach(each -> importNotes.add(toItem("Left out:", each.path() + ": " + each.reason())));
+        report.addFolded("Notes on the source", importNotes);
         return report.text
                 + (report.omitted == 0
                         ? ""
@@ -45,7 +67,8 @@ final class PlanMarkdown {
         if (!plan.hasDrift()) return "no changes";
         if (vote == null || vote.outcome().equals(VoteResponse.UNCHECKED)) return "not checked";
         if (!vote.outcome().equals(VoteResponse.ACCEPTED)) return "would be refused";
-        boolean warns = !ApiValues.orEmpty(vote.gaps()).isEmpty()
+        boolean warns = plan.notes().stream().anyMatch(each -> each.startsWith(WARNING))
+                || !ApiValues.orEmpty(vote.gaps()).isEmpty()
                 || ApiValues.orEmpty(vote.forecast()).stream().anyMatch(VoteResponse.Key::warning);
         return warns ? "accepted, with warnings" : "accepted";
     }
@@ -53,16 +76,41 @@ final class PlanMarkdown {
     private void addVote(VoteResponse vote) {
         addItem("Vote:", vote.summary());
         ApiValues.orEmpty(vote.gaps()).forEach(each -> addItem("**Warning:**", each));
-        for (VoteResponse.Key each : ApiValues.orEmpty(vote.forecast()))
-            add("* " + (each.warning() ? "**Warning:** " : "") + Markdown.inline(each.key()) + ": **"
-                    + KeyEffectText.describe(each.effect()) + "** on "
-                    + each.instances() + (each.instances() == 1 ? " instance of " : " instances of ")
-                    + Markdown.inline(each.application())
-                    + (each.detail().isEmpty() ? "" : " (" + Markdown.inline(each.detail()) + ")"));
+        List<String> others = new ArrayList<>();
+        for (VoteResponse.Key each : ApiValues.orEmpty(vote.forecast())) {
+            if (each.warning()) add("* **Warning:** " + describe(each));
+            else others.add("* " + describe(each));
+        }
+        if (others.size() > KEYS_SHOWN_MAX) addFolded("Keys without a warning", others);
+        else others.forEach(this::add);
+    }
+
+    private static String describe(VoteResponse.Key key) {
+        return Markdown.inline(key.key()) + ": **" + KeyEffectText.describe(key.effect()) + "** on " + key.instances()
+                + (key.instances() == 1 ? " instance of " : " instances of ") + Markdown.inline(key.application())
+                + (key.detail().isEmpty() ? "" : " (" + Markdown.inline(key.detail()) + ")");
+    }
+
+    private static String describe(PlannedFile file, boolean diffs) {
+        String diff = (file.drift().settingsChanged() ? "settings: " + PlanText.settings(file) + "\n" : "")
+                + (diffs ? PlanText.diff(file) : "");
+        return "#### " + file.action() + " " + Markdown.inline(FileAddress.show(file.file()))
+                + (diff.isEmpty() ? "" : "\n\n" + Markdown.block("diff", diff));
+    }
+
+    private void addFolded(String title, List<String> entries) {
+        if (entries.isEmpty()) return;
+        text.append("\n<details><summary>" + title + ": " + entries.size() + "</summary>\n\n");
+        entries.forEach(this::add);
+        text.append("\n</details>\n");
     }
 
     private void addItem(String label, String untrusted) {
-        add("* " + label + " " + Markdown.inline(untrusted));
+        add(toItem(label, untrusted));
+    }
+
+    private static String toItem(String label, String untrusted) {
+        return "* " + label + " " + Markdown.inline(untrusted);
     }
 
     /** Adds an entry whole or not at all, because half of one would leave its code open. */

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats plans and their results for people. */
 final class PlanText {
@@ -40,12 +41,18 @@ final class PlanText {
         if (plan.changes().size() > 1)
             text.append("The files need " + plan.changes().size()
                     + " changes. Each change is atomic, but the series is not.\n");
-        plan.changes().stream()
+        listConditions(plan).forEach(each -> text.append(each).append('\n'));
+        return text + summarize(plan);
+    }
+
+    /** Returns what the release would meet: approvals, a freeze, or the stages of a rollout policy. */
+    static List<String> listConditions(ApplyPlan plan) {
+        Stream<String> policies = plan.changes().stream()
                 .map(ApplyPlan.Step::rolloutPolicy)
                 .filter(name -> !name.isEmpty())
                 .distinct()
-                .forEach(name -> text.append("Rollout policy " + name + " applies, unless --strategy overrides it.\n"));
-        return text + summarize(plan);
+                .map(name -> "Rollout policy " + name + " applies, unless --strategy overrides it.");
+        return Stream.concat(plan.conditions().stream(), policies).toList();
     }
 
     /** Returns the number of files for each action. */

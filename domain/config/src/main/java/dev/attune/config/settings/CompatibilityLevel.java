@@ -99,6 +99,7 @@ public record CompatibilityLevel(int number) {
                 5, "Every rollback to a release or a time stops the rollouts of its files that began later."),
         OLDER_COMMITS_REFUSED(5, "apply refuses a commit that is older than the one that was last applied."),
         PROFILES_ADD(5, "apply --profile imports a Spring profile in addition to that of the environment."),
+        WAIT_ONLY_WAITS(5, "With apply, promote and change, --wait does not select the strategy atomic."),
         ;
 
         private final int since;

@@ -281,7 +281,7 @@ final class WriteRulesTest extends SharedNodeFixture {
         send("PUT", environment + FILE, "size=1\npassword={secret}typed\n");
         String id = ok("set " + environment + "/orders/app.properties password old --submit")
                 .split(" ", -1)[1];
-        ok("change release " + environment + " " + id + " --wait");
+        ok("change release " + environment + " " + id + " --strategy atomic --wait");
         send("PUT", environment + "/settings", settings);
         return environment;
     }

@@ -83,10 +83,12 @@ public final class ApplyRollouts {
     /** Returns an executor for a plan. It waits for each rollout if the user asks for that, or if the plan has several changes. */
     public PlanExecutor createExecutor(CommandContext context, SourceClient source, ApplyPlan plan) throws IOException {
         StartRolloutRequest body = options.body(context, "", List.of());
+        if (plan.changes().stream().anyMatch(step -> step.rolloutPolicy().isEmpty()))
+            options.warnOfImpliedStrategy(context);
         return new PlanExecutor(source, context.terminal(), new PlanExecutor.RolloutStarter() {
             @Override
             public boolean isRequested() {
-                return options.given() || options.quorum != null;
+                return options.given(context) || options.quorum != null;
             }
 
             @Override

@@ -7,6 +7,7 @@ import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.RolloutList;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
@@ -33,7 +34,9 @@ import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
@@ -174,7 +177,7 @@ public final class ChangeCommands {
                                             new DraftRequest.Edit(each.getKey(), each.getValue(), null, null, null))
                                     .toList())));
             for (String delete : deletes) edits.add(editor.replace(parseFile(delete), null));
-            StartRolloutRequest rollout = how.checkGiven(context.terminal()) ? how.body(context, "", List.of()) : null;
+            StartRolloutRequest rollout = how.checkGiven(context) ? how.body(context, "", List.of()) : null;
             var body = new ChangeRequest(message.text(), edits, rollout, at, null);
             if (submit) {
                 ChangeSubmitter.submit(context, environment, body);
@@ -317,8 +320,15 @@ public final class ChangeCommands {
                     .resolve(id, step)
                     .queryUnlessEmpty("message", hasReason(step) ? message.text() : "")
                     .queryUnlessEmpty("digest", digest);
-            sendAndPrint(context, context.client(), ApiRequest.of("POST", path));
+            ChangeInfo change = sendAndPrint(context, context.client(), ApiRequest.of("POST", path));
+            if (step.equals("approve") && !context.json()) context.terminal().say(describeNextStep(change));
             return 0;
+        }
+
+        private String describeNextStep(ChangeInfo change) {
+            if (change.state().equals("REVIEW")) return "It needs another approval.";
+            if (change.due() != null) return "It will be released at " + TimeFormatter.show(change.due()) + ".";
+            return "To release it, run: attune change release " + environment + " " + id;
         }
     }
 
@@ -350,7 +360,7 @@ public final class ChangeCommands {
     @Command(
             description = {
                 "Release an approved change request. All files are released at once, unless the author requested a rollout or a rollout policy applies.",
-                "--wait also starts a rollout, and so does --strategy where no approvals are required. With --wait, the"
+                "--strategy starts a rollout where no approvals are required. With --wait, the"
                         + " command exits with 0 if the rollout succeeded, 8 if it was aborted and 9 if it was"
                         + " rolled back."
             })
@@ -374,11 +384,14 @@ public final class ChangeCommands {
         public Integer call() throws IOException, InterruptedException {
             ApiClient client = context.client();
             ApiPath path = path(environment).resolve(id);
-            if (emergency.isGiven() && how.given())
+            if (emergency.isGiven() && how.given(context))
                 throw new IllegalArgumentException("--emergency takes no rollout options");
-            if (!how.checkGiven(context.terminal())) {
+            if (!how.checkGiven(context)) {
                 ApiPath release = emergency.addTo(path.resolve("release")).queryUnlessEmpty("message", message.text());
                 ApiResponse<ChangeInfo> change = client.call(ApiRequest.of("POST", release), ChangeInfo.class);
+                if (how.wait
+                        && client.delivery().isEmpty()
+                        && !change.body().state().equals("RELEASED")) return awaitRollout(client);
                 // The response may be older than the end of the delivery.
                 print(context, client.delivery().isPresent() ? client.get(path, ChangeInfo.class) : change);
                 new KeyStatusReport(client)
@@ -390,6 +403,18 @@ public final class ChangeCommands {
                     ApiRequest.json("POST", path.resolve("rollout"), how.body(context, "", List.of())),
                     RolloutInfo.class);
             return how.started(context, client, environment, started);
+        }
+
+        /** Follows the rollout that the author or a rollout policy has chosen. */
+        private int awaitRollout(ApiClient client) throws InterruptedException {
+            ApiPath rollouts = RolloutCommands.path(environment);
+            RolloutInfo own = client.get(rollouts, RolloutList.class).body().rollouts().stream()
+                    .filter(each -> id.equals(each.change()))
+                    .findFirst()
+                    .orElseThrow(() -> new AttuneException(
+                            ErrorCode.OUTCOME_UNKNOWN,
+                            "The rollout was not found. Run: attune change show " + environment + " " + id));
+            return new RolloutView(context, rollouts.resolve(own.number()), false).follow(client);
         }
     }
 

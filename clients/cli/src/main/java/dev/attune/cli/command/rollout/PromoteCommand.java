@@ -93,8 +93,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
         warnings.requireDryRun(dryRun);
         EnvironmentPair pair = EnvironmentPair.parse(source, target, cluster);
         ApiClient client = context.client();
-        StartRolloutRequest strategy =
-                rollout.checkGiven(context.terminal()) ? rollout.body(context, "", List.of()) : null;
+        StartRolloutRequest strategy = rollout.checkGiven(context) ? rollout.body(context, "", List.of()) : null;
         boolean ask = context.terminal().interactive() && !yes && !dryRun && !context.json();
         ApiResponse<PromoteResponse> response = send(client, pair, dryRun || ask, null, strategy);
         if (!context.json()) context.answer(response, plan -> ComparisonText.format(pair.to(), plan));

@@ -12,6 +12,7 @@ import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Terminal;
+import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,11 +138,22 @@ final class RolloutOptions {
     }
 
     /** Returns whether an option is given that needs a rollout. */
-    boolean given() {
+    boolean given(CommandContext context) {
+        return choosesRollout() || (wait && !context.enables(CompatibilityLevel.Behavior.WAIT_ONLY_WAITS));
+    }
+
+    /** Warns if a rollout starts only because of {@code --wait}. */
+    void warnOfImpliedStrategy(CommandContext context) {
+        if (!choosesRollout() && given(context))
+            context.terminal()
+                    .say(
+                            "warning: --wait makes atomic the default strategy. From compatibility level 5, it only waits.");
+    }
+
+    private boolean choosesRollout() {
         return strategy != null
                 || restart != null
                 || restarts.all
-                || wait
                 || !stages.isEmpty()
                 || !guards.isEmpty()
                 || guardFile != null
@@ -149,11 +161,12 @@ final class RolloutOptions {
     }
 
     /** Returns {@link #given}, and warns of the options that are ignored if it is false. */
-    boolean checkGiven(Terminal terminal) {
-        if (!given() && (quorum != null || inconclusive != null || ifBusy != null))
-            terminal.say(
-                    "warning: --quorum, --on-inconclusive and --if-busy have no effect without --strategy or --wait");
-        return given();
+    boolean checkGiven(CommandContext context) {
+        warnOfImpliedStrategy(context);
+        if (!given(context) && (quorum != null || inconclusive != null || ifBusy != null))
+            context.terminal()
+                    .say("warning: --quorum, --on-inconclusive and --if-busy have no effect without --strategy");
+        return given(context);
     }
 
     /** Returns the body that starts a rollout. The rollout of a change has no files of its own. */

@@ -50,7 +50,7 @@ final class RolloutOptionsTest {
     @Test
     void optionThatStartsNoRollout_isReportedAsIgnored() {
         assertThat(CommandLine.populateCommand(new RolloutOptions(), "--if-busy=queue")
-                        .checkGiven(terminal))
+                        .checkGiven(new CommandContext(new GlobalOptions(), terminal, Map.of(), Path.of("."))))
                 .isFalse();
         assertThat(errors.toString(UTF_8)).contains("--if-busy have no effect");
     }

@@ -3,6 +3,7 @@ package dev.attune.facades.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.config.release.GrayDraft;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.RunningFacade;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
@@ -181,5 +182,20 @@ final class SpringConfigTest {
         assertThat(get("/till,kafka-eu.properties", "Accept", "*/*")).contains("a: till", "b: kafka", "c: till");
         assertThat(get("/kafka,till-eu.properties", "Accept", "*/*")).contains("b: till");
         assertThat(get("/till,/eu", "Accept", "*/*")).startsWith("400");
+    }
+
+    @Test
+    void sharedFileThatOneNameImports_doesNotOverrideAnotherName() throws Exception {
+        server.fileSettings.put(
+                RunningFacade.ADMIN,
+                "prod",
+                "application",
+                "application-two.properties",
+                new FileSettings(true, "", List.of(), ""));
+        server.release("application", "application-two.properties", "a=shared\nb=shared");
+        server.release("cart", "application-two.properties", "a=cart");
+        server.release("redis", "application-two.properties", "attune.import=application/application-two.properties");
+
+        assertThat(get("/cart,redis-two.properties", "Accept", "*/*")).contains("a: cart", "b: shared");
     }
 }

@@ -109,13 +109,22 @@ class StatusTest {
 
     /** By which the centre notices that the application itself is deployed. */
     @Test
-    void applicationsVersion_isALabelOfTheInstance() throws Exception {
+    void versionAndProfiles_areLabelsOfTheInstance() throws Exception {
         try (TestServer server = TestServer.start()) {
             server.put("test", "versioned", "application.yaml", "greeting: hello\n");
-            try (ConfigurableApplicationContext context =
-                    app(server, "versioned", Application.class, "spring.application.version=2.1")) {
+            try (ConfigurableApplicationContext context = app(
+                    server,
+                    "versioned",
+                    Application.class,
+                    "spring.application.version=2.1",
+                    "spring.profiles.active=prod",
+                    "spring.profiles.group.prod=eu")) {
                 assertThat(context.isRunning()).isTrue();
-                Started.awaitInstances(server, "versioned", json -> json.contains("\"service.version\":\"2.1\""));
+                Started.awaitInstances(
+                        server,
+                        "versioned",
+                        json -> json.contains("\"service.version\":\"2.1\"")
+                                && json.contains("\"attune.profiles\":\"prod eu\""));
             }
         }
     }

@@ -59,6 +59,8 @@ final class InstanceIdentity {
                                 + " spring.config.import.");
         SortedMap<String, String> labels = new TreeMap<>(instance.labels());
         defaultLabels.forEach(labels::putIfAbsent);
+        // The profiles are only for display, and a restartable instance needs one more label.
+        if (labels.size() >= InstanceSpec.LABELS_MAX) labels.remove(ProfileFiles.LABEL);
         try {
             return new InstanceSpec(
                     id,

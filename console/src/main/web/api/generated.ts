@@ -737,6 +737,8 @@ export interface components {
         DryRunResponse: {
             changes: components["schemas"]["ValidChange"][];
             problems: components["schemas"]["FileProblem"][];
+            warnings?: string[];
+            conditions?: string[];
         };
         EffectiveResponse: {
             /** Format: int64 */
@@ -2414,6 +2416,7 @@ export interface components {
             retry: boolean;
             files: components["schemas"]["DesiredFile"][];
             rollout?: components["schemas"]["StartRolloutRequest"];
+            besideRollouts?: boolean;
         };
         SourceRollout: {
             /** Format: int64 */

@@ -4,6 +4,7 @@ import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.cli.output.KeyEffectText;
+import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and formats the effect that a write's keys have on the instances, in the same way for every command that writes. Not thread-safe. */
@@ -22,6 +24,7 @@ public final class KeyStatusReport {
     private static final long PAUSE_MILLIS = 100;
     // Each file takes a query of all nodes.
     private static final int FILES_MAX = 20;
+    private static final int WARNINGS_MAX = 20;
 
     private final ApiClient client;
     private final long startNanos = System.nanoTime();
@@ -73,7 +76,7 @@ public final class KeyStatusReport {
         return lines;
     }
 
-    /** Returns one line for each effect, with the keys that have it. */
+    /** Returns one line for each effect, with the keys that have it, and then the warnings. */
     public static List<String> describeEffects(OutcomeResponse outcome) {
         Map<String, List<String>> groups = new LinkedHashMap<>();
         for (var each : outcome.keys()) {
@@ -81,9 +84,21 @@ public final class KeyStatusReport {
                     + outcome.instances() + " instances";
             groups.computeIfAbsent(heading, none -> new ArrayList<>()).add(KeyEffectText.keyWithDetail(each));
         }
-        return groups.entrySet().stream()
-                .map(each -> each.getKey() + ": " + KeyEffectText.join(each.getValue()))
+        Stream<String> warnings = outcome.keys().stream()
+                .filter(KeyStatusReport::isWarning)
+                .limit(WARNINGS_MAX)
+                .map(each -> SafeText.line("warning: " + each.key() + ": " + KeyEffectText.describe(each.effect())
+                        + " (" + each.detail() + ")"));
+        return Stream.concat(
+                        groups.entrySet().stream()
+                                .map(each -> each.getKey() + ": " + KeyEffectText.join(each.getValue())),
+                        warnings)
                 .toList();
+    }
+
+    /** Returns whether a dry run warns of this status. An unread key without a hint may be one that the write has removed. */
+    private static boolean isWarning(OutcomeResponse.Key status) {
+        return Stream.of("did you mean", "deprecated", "removed, but").anyMatch(status.detail()::startsWith);
     }
 
     /** Polls the outcome of a release until all instances have applied or rejected it, or the timeout has passed. */

@@ -83,4 +83,46 @@ class ForecastCommandsTest extends VotingFixture {
         assertThat(exits(2, promote)).contains("needs --dry-run");
         assertThat(ok("get " + file)).isEqualTo("size=1\n");
     }
+
+    @Test
+    void dryRunOfASingleWrite_showsTheForecast_andChangesNothing() {
+        put(file, "size=1\ntimeout=5\n");
+        connectReader();
+        String warning = "warning: sise: not read (did you mean size?)";
+
+        assertThat(ok("set " + file + " sise 2 --dry-run")).contains(warning);
+        assertThat(ok("unset " + file + " timeout --dry-run")).contains("removed, but");
+        assertThat(exits(1, "put " + file + " --text size=many --dry-run")).contains("would be refused");
+        exits(2, "put " + environment + "/orders/new.json --text { --dry-run");
+        assertThat(ok("get " + file)).isEqualTo("size=1\ntimeout=5\n");
+    }
+
+    @Test
+    void comment_namesWhatTheMergeMisses_andWhatItMeets() throws Exception {
+        connectReader();
+        put(environment + "/orders/east/app.properties", "size=7\n");
+        ok("environment settings " + environment + " --approvals 1");
+        write(environment + "/orders/default/db.properties", "timeout={secret}\n");
+
+        exits(1, plan("size=2\n") + " --markdown report.md --fail-on-warning");
+
+        assertThat(directory.resolve("report.md"))
+                .content()
+                .contains("**Warning:** `Overlay east", "needs 1 approval", "would be empty", "Changed files: 2");
+    }
+
+    @Test
+    void waiting_startsNoRollout_exceptBelowLevel5() throws Exception {
+        assertThat(ok(plan("size=2\n").replace("--dry-run", "--wait"))).doesNotContain("rollout", "warning");
+        String id = ok("set " + file + " size 3 --strategy atomic --submit").split(" ", -1)[1];
+        assertThat(ok("change release " + environment + " " + id + " --wait")).contains("rollout 1");
+        assertThat(ok("get " + file)).isEqualTo("size=3\n");
+        ok("cluster level 4");
+        try {
+            assertThat(ok(plan("size=4\n").replace("--dry-run", "--wait")))
+                    .contains("rollout 2", "From compatibility level 5");
+        } finally {
+            ok("cluster level 5");
+        }
+    }
 }

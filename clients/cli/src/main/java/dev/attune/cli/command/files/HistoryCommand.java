@@ -125,7 +125,7 @@ public final class HistoryCommand extends BaseCommand {
                         TimeFormatter.show(Objects.requireNonNullElse(entry.activated(), release.time())),
                         release.sha256()
                                 .substring(0, Math.min(12, release.sha256().length())),
-                        release.message());
+                        release.message().replaceAll("\\n+", "; "));
             }
             return context.show(table);
         });

@@ -106,6 +106,9 @@ public final class KeyCommands {
         SubmitOption request = new SubmitOption();
 
         @Mixin
+        DryRunOption dryRun = new DryRunOption();
+
+        @Mixin
         AllOverlaysOption overlays = new AllOverlaysOption();
 
         @Option(
@@ -127,8 +130,10 @@ public final class KeyCommands {
             String given = secret && value == null && source == null ? readCurrentValue(file) : readValue();
             boolean mark = secret && !given.startsWith(SecretSyntax.MARK);
             String marked = mark ? SecretSyntax.MARK + given : given;
+            var edit = new DraftRequest.Edit(key, marked, null, type == null ? null : type.word(), profile);
+            if (dryRun.isGiven())
+                return dryRun.run(context, file.environment(), edits -> overlays.toEdits(edits, file, edit));
             if (request.isGiven()) {
-                var edit = new DraftRequest.Edit(key, marked, null, type == null ? null : type.word(), profile);
                 return request.submitAll(
                         context, file, message, strategy, edits -> overlays.toEdits(edits, file, edit));
             }
@@ -207,6 +212,9 @@ public final class KeyCommands {
         SubmitOption request = new SubmitOption();
 
         @Mixin
+        DryRunOption dryRun = new DryRunOption();
+
+        @Mixin
         AllOverlaysOption overlays = new AllOverlaysOption();
 
         @Option(
@@ -221,8 +229,10 @@ public final class KeyCommands {
         @Override
         public Integer call() throws InterruptedException {
             Coordinate file = argument.file();
+            var edit = new DraftRequest.Edit(key, null, true, null, profile);
+            if (dryRun.isGiven())
+                return dryRun.run(context, file.environment(), edits -> overlays.toEdits(edits, file, edit));
             if (request.isGiven()) {
-                var edit = new DraftRequest.Edit(key, null, true, null, profile);
                 return request.submitAll(
                         context, file, message, strategy, edits -> overlays.toEdits(edits, file, edit));
             }

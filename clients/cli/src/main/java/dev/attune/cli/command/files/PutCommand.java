@@ -26,6 +26,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +55,9 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
 
     @Mixin
     SubmitOption request = new SubmitOption();
+
+    @Mixin
+    DryRunOption dryRun = new DryRunOption();
 
     @Option(
             names = {"--if-release", "--base"},
@@ -86,6 +90,8 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
                 ? SecretMarks.markWholeFile(Bytes.wrap(text), format == Format.BINARY)
                         .unsafeArray()
                 : text;
+        if (dryRun.isGiven())
+            return dryRun.run(context, file.environment(), edits -> List.of(edits.put(file, content)));
         if (request.isGiven())
             return request.submit(context, file, message, strategy, edits -> edits.put(file, content));
         ApiClient client = context.client();

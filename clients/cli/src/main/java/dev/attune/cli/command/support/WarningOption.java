@@ -13,7 +13,7 @@ public final class WarningOption {
     @Option(
             names = "--fail-on-warning",
             description =
-                    "With --dry-run, exit with code 1 if the instances warn of a key, a tuned value would be replaced, or something was not checked.")
+                    "With --dry-run, exit with code 1 if the instances warn of a key, a tuned value would be replaced, a secret would be empty, or something was not checked.")
     boolean fails;
 
     /** Refuses the option in a real run, which it would not stop. */

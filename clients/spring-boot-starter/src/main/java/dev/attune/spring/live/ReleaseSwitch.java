@@ -49,7 +49,7 @@ public final class ReleaseSwitch
         implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent>, DisposableBean {
     private static final Log LOG = LogFactory.getLog(ReleaseSwitch.class);
     private static final int LOGGED_KEYS_MAX = 50;
-    // Spring binds nested lists in quadratic time, so a limit on the keys does not bound a dry run.
+    // Binding a few hundred routes takes seconds, so a limit on the keys does not bound a dry run.
     // The node has stopped waiting for the response by this time.
     private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(8);
     private static final String REJECT_UNVERIFIED = "attune.validation.reject-unverified";

@@ -38,14 +38,15 @@ public final class Campaign implements Callable<Integer> {
     /** What the clients do. */
     enum Workload {
         KEYS,
-        WRITES
+        WRITES,
+        DEPLOYMENTS
     }
 
     @Option(
             names = "--workload",
             defaultValue = "keys",
-            description =
-                    "keys (raw keys and watches) or writes (files that instances vote on). Default: ${DEFAULT-VALUE}")
+            description = "keys (raw keys and watches), writes (files that instances vote on) or deployments"
+                    + " (good writes while instances start and stop). Default: ${DEFAULT-VALUE}")
     Workload workload = Workload.KEYS;
 
     @Option(
@@ -166,7 +167,7 @@ public final class Campaign implements Callable<Integer> {
         List<String> command = new ArrayList<>(loopback ? List.of() : MachineCapabilities.ENCLOSED);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx3g");
-        if (workload == Workload.WRITES) command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        if (workload != Workload.KEYS) command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Campaign.class.getName(), "--inner"));
         command.addAll(arguments);
         return ChildProcess.run(command, running());
@@ -207,7 +208,7 @@ public final class Campaign implements Callable<Integer> {
         RunLength extent = new RunLength(engines.size(), operations, TimeUnit.MINUTES.toNanos(minutes));
         long first = seed == null ? System.currentTimeMillis() / 1_000 : seed;
         IntFunction<Round.Name> names = i -> new Round.Name(engines.get(i % engines.size()), first + i);
-        if (workload == Workload.WRITES) return writes.run(site, this, names, extent, kinds) ? 0 : 1;
+        if (workload != Workload.KEYS) return writes.run(site, this, names, extent, kinds) ? 0 : 1;
         CampaignSummary summary = new CampaignSummary();
         try (RoundChecker verdicts = new RoundChecker(summary, Campaign::say)) {
             for (int i = 0; extent.hasMore(i); i++) {

@@ -4,6 +4,7 @@ import dev.attune.e2e.campaign.fault.ProcessFaultKind;
 import dev.attune.e2e.campaign.site.Site;
 import dev.attune.e2e.campaign.writes.SdkVersion;
 import dev.attune.e2e.campaign.writes.WriteLoad;
+import dev.attune.simulator.outcome.WriteWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code --workload writes}, and the rounds that follow from them. */
+/** The options of the workloads {@code writes} and {@code deployments}, and the rounds that follow from them. */
 final class WriteCampaign {
 
     @Option(
@@ -39,8 +40,15 @@ final class WriteCampaign {
     @Option(
             names = "--earlier",
             paramLabel = "DIR",
-            description = "For writes: a third of the instances use the SDK of this unpacked distribution.")
+            description = "For writes: some instances use the SDK of this unpacked distribution.")
     @Nullable Path earlier;
+
+    @Option(
+            names = "--earlier-percent",
+            paramLabel = "N",
+            defaultValue = "33",
+            description = "With --earlier: the share of those instances. Default: ${DEFAULT-VALUE}")
+    int earlierPercent;
 
     /** The size of a cluster, and whether its nodes have faults. */
     enum ClusterKind {
@@ -64,21 +72,29 @@ final class WriteCampaign {
             throws IOException, InterruptedException, ClassNotFoundException {
         var sdks = new WriteLoad.Sdks(
                 distribution == null ? SdkVersion.ofThisBuild() : SdkVersion.of(distribution),
-                earlier == null ? null : SdkVersion.of(earlier));
+                earlier == null ? null : SdkVersion.of(earlier),
+                earlierPercent);
+        boolean deploys = options.workload == Campaign.Workload.DEPLOYMENTS;
         WriteSummary summary = new WriteSummary();
         for (int i = 0; length.hasMore(i); i++) {
             Round.Name name = names.apply(i);
             ClusterKind kind = cluster == null ? chooseCluster(name.seed()) : cluster;
             // Between rounds with faults, a healthy round is short and does not count.
-            boolean counts = kind.faulty || cluster != null;
+            boolean counts = kind.faulty || cluster != null || deploys;
             long nanos = length.nanos(TimeUnit.SECONDS.toNanos(options.roundSeconds)) / (counts ? 1 : 4);
             List<ProcessFaultKind> possible = faults.stream()
-                    .filter(each -> kind.faulty && (kind.nodes > 1 || each.suitsSingleNode()))
+                    .filter(each -> kind.faulty && !deploys && (kind.nodes > 1 || each.suitsSingleNode()))
                     .toList();
             Campaign.say(name + " begins; to repeat it: --engine " + name.engine() + " --seed " + name.seed()
                     + " --cluster " + kind);
             var plan = new WriteRound.Plan(
-                    kind.nodes, environments, sdks, possible, nanos, length.operations(options.roundOperations));
+                    deploys ? WriteWorkload.DEPLOYMENTS : WriteWorkload.FAULTS,
+                    kind.nodes,
+                    environments,
+                    sdks,
+                    possible,
+                    nanos,
+                    length.operations(options.roundOperations));
             long writes = new WriteRound(site, name, plan, summary)
                     .run(
                             options.running().resolve(name.toString()),

@@ -9,6 +9,7 @@ import dev.attune.harness.process.FileTrees;
 import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.OutcomeChecker;
 import dev.attune.simulator.outcome.WriteHistory;
+import dev.attune.simulator.outcome.WriteWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,13 @@ final class WriteRound {
      * @param writes ends the faults before {@code nanos} have passed
      */
     record Plan(
-            int nodes, int environments, WriteLoad.Sdks sdks, List<ProcessFaultKind> faults, long nanos, long writes) {}
+            WriteWorkload workload,
+            int nodes,
+            int environments,
+            WriteLoad.Sdks sdks,
+            List<ProcessFaultKind> faults,
+            long nanos,
+            long writes) {}
 
     WriteRound(Site site, Round.Name name, Plan plan, WriteSummary summary) {
         this.site = site;
@@ -56,17 +63,17 @@ final class WriteRound {
         long writes = 0;
         try (SiteCluster cluster = new SiteCluster(site, name.engine(), directory, plan.nodes())) {
             cluster.start();
-            try (WriteLoad load = new WriteLoad(site, cluster)) {
+            try (WriteLoad load = new WriteLoad(site, cluster, plan.workload())) {
                 load.start(plan.environments(), plan.sdks(), name.seed());
                 say("histories count milliseconds from " + load.startTime());
                 row.addFaults(injectFaults(cluster, load));
                 writes = load.countWrites();
                 say(writes + " writes; waiting for the last outcomes");
                 cluster.start();
-                for (var each : load.finish(plan.faults().isEmpty()).entrySet()) {
+                for (var each : load.finish().entrySet()) {
                     row.add(each.getValue());
                     save(each.getValue(), directory.resolve(each.getKey() + ".txt"));
-                    for (Violation found : OutcomeChecker.check(each.getValue()))
+                    for (Violation found : OutcomeChecker.check(each.getValue(), summary.counts()))
                         violations.add(new Violation(found.kind(), each.getKey() + ": " + found.detail()));
                 }
             }
@@ -96,10 +103,13 @@ final class WriteRound {
             TimeUnit.MILLISECONDS.sleep(100);
             for (String node : cluster.startEnded()) {
                 if (plan.faults().isEmpty()) throw new IllegalStateException(node + " exited without a fault");
+                load.recordNodeFault(System.nanoTime(), System.nanoTime());
                 say(node + " had exited, and was started again");
             }
         }
-        return nemesis.finish();
+        Map<ProcessFaultKind, Integer> done = nemesis.finish();
+        nemesis.listSpans().forEach(each -> load.recordNodeFault(each.fromNanos(), each.untilNanos()));
+        return done;
     }
 
     private static void save(WriteHistory history, Path file) throws IOException {

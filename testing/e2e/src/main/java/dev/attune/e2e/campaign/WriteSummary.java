@@ -2,6 +2,7 @@ package dev.attune.e2e.campaign;
 
 import dev.attune.e2e.campaign.fault.ProcessFaultKind;
 import dev.attune.simulator.check.Violation;
+import dev.attune.simulator.outcome.OutcomeCounts;
 import dev.attune.simulator.outcome.WriteHistory;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
 import java.util.EnumMap;
@@ -14,6 +15,8 @@ final class WriteSummary {
     private final Map<String, Row> rows = new TreeMap<>();
     private final Map<ProcessFaultKind, Integer> faultKinds = new EnumMap<>(ProcessFaultKind.class);
     private final Map<Violation.Kind, Integer> violationKinds = new EnumMap<>(Violation.Kind.class);
+
+    private final OutcomeCounts counts = new OutcomeCounts();
 
     /** The rounds on one kind of cluster. */
     final class Row {
@@ -44,6 +47,10 @@ final class WriteSummary {
                 name -> new Row());
     }
 
+    OutcomeCounts counts() {
+        return counts;
+    }
+
     boolean isClean() {
         return violationKinds.isEmpty();
     }
@@ -58,7 +65,7 @@ final class WriteSummary {
                 text.append(" | ").append(row.outcomes.getOrDefault(each, 0));
             text.append(" | " + row.faults + " | " + row.violations + " |\n");
         });
-        return text + "\nFaults: " + (faultKinds.isEmpty() ? "none" : faultKinds) + "\nViolations: "
+        return text + counts.describe() + "\nFaults: " + (faultKinds.isEmpty() ? "none" : faultKinds) + "\nViolations: "
                 + (isClean() ? "none" : violationKinds) + "\n";
     }
 }

@@ -85,7 +85,7 @@ class CampaignIT {
         return Long.parseLong(text.replace(",", ""));
     }
 
-    private static ProcessResult run(List<String> arguments) throws IOException, InterruptedException {
+    static ProcessResult run(List<String> arguments) throws IOException, InterruptedException {
         return ProcessLauncher.java(Campaign.class, 1024)
                 .arguments(arguments)
                 // For every JVM in it: none lives long enough to be worth the optimising compiler.

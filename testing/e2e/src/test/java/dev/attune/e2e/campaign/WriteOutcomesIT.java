@@ -2,9 +2,12 @@ package dev.attune.e2e.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.process.ProcessResult;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The workload of users' writes on one healthy node. It is part of the quick run, and needs no root. */
@@ -20,5 +23,17 @@ final class WriteOutcomesIT {
         assertThat(ended.text())
                 .as("some are released, refused and rolled back")
                 .containsPattern(ROW);
+    }
+
+    @Test
+    @OnlyInLongRun
+    @Tag("full")
+    @DisplayName("R15: deployments, scale-downs and short jobs fail no good write")
+    void goodWritesAmongDeployments_allSucceed() throws Exception {
+        ProcessResult ended = CampaignIT.run(List.of(
+                "--workload deployments --seed 1 --loopback --engine raft --cluster single --faults KILL --environments 8 --operations 1000 --keep target/campaign-deployments"
+                        .split(" ")));
+        assertThat(ended.code()).as(ended.text()).isZero();
+        assertThat(ended.text()).contains("Good values that failed: 0 of 1,");
     }
 }

@@ -83,6 +83,10 @@ public record Violation(Kind kind, String detail) {
         WRONG_BLAME,
         /** A write was rolled back without a cause (R13). */
         NEEDLESS_ROLLBACK,
+        /** A write was refused without a cause (R13). */
+        NEEDLESS_REFUSAL,
+        /** A good write did not succeed, although instances only started and stopped (R15). */
+        GOOD_WRITE_FAILED,
         /** A write stayed open after the faults had stopped (R13). */
         NEVER_ENDED,
         /** The history of a file contradicts a response (R13). */

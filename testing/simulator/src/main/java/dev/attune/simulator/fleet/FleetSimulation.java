@@ -2,6 +2,7 @@ package dev.attune.simulator.fleet;
 
 import dev.attune.rollout.record.Phase;
 import dev.attune.simulator.judge.Invariant;
+import dev.attune.simulator.outcome.OutcomeCounts;
 import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.MarkerCoverage;
 import dev.attune.simulator.time.EventHeap;
@@ -143,7 +144,8 @@ public final class FleetSimulation {
                     centre.ledger().chosenIndex(),
                     false,
                     centre.counts(),
-                    reach);
+                    reach,
+                    new OutcomeCounts());
         }
     }
 

@@ -83,9 +83,17 @@ final class ContentRules {
     private void compare(Map<String, String> actual, List<RecordedWrite> authors, String where) {
         lastWriters.forEach((key, last) -> {
             String value = actual.getOrDefault(key, "");
-            if (authors.stream().anyMatch(each -> isSideOfRollout(each, key, value))) return;
-            if (Objects.requireNonNull(expected.put(key, Set.of(value))).contains(value)
-                    || mayBeSetSilently(key, value)) return;
+            Set<String> possible = Objects.requireNonNull(expected.get(key));
+            if (authors.stream().anyMatch(each -> isSideOfRollout(each, key, value))) {
+                if (!possible.contains(value)) writes.counts().count(Excuse.MERGED_WITH_ROLLOUT);
+                return;
+            }
+            expected.put(key, Set.of(value));
+            if (possible.contains(value)) return;
+            if (mayBeSetSilently(key, value)) {
+                writes.counts().count(Excuse.LOST_RESPONSE);
+                return;
+            }
             RecordedWrite source = byId.get(value);
             if (source != null && writes.findOutcome(source) != Outcome.RELEASED)
                 writes.report(Violation.Kind.FAILED_VALUE_KEPT, source, where + " has the value of a failed write");

@@ -20,8 +20,15 @@ final class FileWrites {
     private final Map<String, ListedRelease> releases = new HashMap<>();
     private final InstanceEvidence evidence;
     private final Consumer<Violation> violations;
+    private final OutcomeCounts counts;
 
-    FileWrites(FinalFile file, List<RecordedWrite> all, InstanceEvidence evidence, Consumer<Violation> violations) {
+    FileWrites(
+            FinalFile file,
+            List<RecordedWrite> all,
+            InstanceEvidence evidence,
+            Consumer<Violation> violations,
+            OutcomeCounts counts) {
+        this.counts = counts;
         this.file = file;
         this.writes =
                 all.stream().filter(each -> each.file().equals(file.name())).toList();
@@ -63,6 +70,15 @@ final class FileWrites {
                 .anyMatch(each -> each.mode().mayBeUrgent()
                         && (each.mode() == RecordedWrite.Mode.IMMEDIATE || each.overlaps(write))
                         && write.values().entrySet().containsAll(each.values().entrySet()));
+    }
+
+    OutcomeCounts counts() {
+        return counts;
+    }
+
+    /** Counts the exception to a broken rule, or reports a violation if there is none. */
+    void reportUnless(Optional<Excuse> excuse, Violation.Kind kind, RecordedWrite write, String problem) {
+        excuse.ifPresentOrElse(counts::count, () -> report(kind, write, problem));
     }
 
     void report(Violation.Kind kind, RecordedWrite write, String problem) {

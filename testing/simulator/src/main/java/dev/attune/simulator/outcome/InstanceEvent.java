@@ -17,6 +17,8 @@ public record InstanceEvent(long millis, String instance, Kind kind, String valu
         THAWED,
         /** It has lost a connection, or is opening another. */
         RECONNECTING,
+        /** It is subscribed again. */
+        RECONNECTED,
         /** It has been without a connection for about as long as a write waits for it, although a node was up. Repeats while that lasts. */
         ABSENT,
         /** The process started with the value. The time is the beginning of its start. */
@@ -26,6 +28,8 @@ public record InstanceEvent(long millis, String instance, Kind kind, String valu
         APPLYING,
         APPLIED,
         FAILED,
+        /** The value has ended the running process. */
+        DIED,
         /** The value came in one update with another new value, which the instance rejected or failed on. */
         IN_BAD_UPDATE
     }

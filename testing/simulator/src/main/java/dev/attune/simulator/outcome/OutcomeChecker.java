@@ -14,14 +14,14 @@ import java.util.TreeMap;
 public final class OutcomeChecker {
     private OutcomeChecker() {}
 
-    /** Returns the violations. Each describes its write, the response, and what the instances did. */
-    public static List<Violation> check(WriteHistory history) {
+    /** Returns the violations, and adds to the counts. Each violation describes its write, the response, and what the instances did. */
+    public static List<Violation> check(WriteHistory history, OutcomeCounts counts) {
         InstanceEvidence evidence = new InstanceEvidence(history.events());
         List<Violation> violations = new ArrayList<>();
         for (FinalFile file : history.files()) {
-            FileWrites writes = new FileWrites(file, history.writes(), evidence, violations::add);
+            FileWrites writes = new FileWrites(file, history.writes(), evidence, violations::add, counts);
             new ContentRules(writes).check();
-            writes.all().forEach(new ResponseRules(writes, evidence, history.healthyNodes())::check);
+            writes.all().forEach(new ResponseRules(writes, evidence, history.conditions())::check);
             violations.addAll(checkCanaries(file, evidence));
             if (file.locked())
                 violations.add(new Violation(Violation.Kind.FILE_LOCKED, file.name() + " accepts no write"));

@@ -47,15 +47,20 @@ public final class RecordingApplication {
             events.accept(new InstanceEvent(clock.getAsLong(), instance, kind, each));
     }
 
-    /** Takes the first values, which are not validated. A process that dies of a value has not run it. */
-    public void load(Map<String, String> values, long startMillis, boolean mortal) {
+    /** Takes the first values, which are not validated. */
+    public void load(Map<String, String> values, long startMillis) {
         running.putAll(values);
         for (String each : new TreeSet<>(values.values()))
-            events.accept(new InstanceEvent(
-                    startMillis,
-                    instance,
-                    mortal && ValueEffect.of(each) == ValueEffect.CRASHES ? Kind.APPLYING : Kind.LOADED,
-                    each));
+            events.accept(new InstanceEvent(startMillis, instance, Kind.LOADED, each));
+    }
+
+    /** Records which of the changed values end the process. */
+    public void recordDeath(Map<String, String> changed) {
+        record(
+                Kind.DIED,
+                changed.values().stream()
+                        .filter(each -> ValueEffect.of(each) == ValueEffect.CRASHES)
+                        .toList());
     }
 
     /** Returns why it rejects the changed values; empty if it accepts them. */
@@ -78,6 +83,7 @@ public final class RecordingApplication {
     public long startApplying(Map<String, String> changed) {
         record(Kind.APPLYING, changed.values());
         return changed.values().stream()
+                .filter(each -> strict || ValueEffect.of(each) != ValueEffect.FAILS_SLOWLY_ON_ONE)
                 .mapToLong(ValueEffect::measureApplyMillis)
                 .max()
                 .orElse(0);

@@ -2,7 +2,7 @@ package dev.attune.simulator.outcome;
 
 /** What a test value does to an instance. A value starts with the name of its effect, as in {@code FAILS-17}. */
 public enum ValueEffect {
-    GOOD(780),
+    GOOD(770),
     /** Takes seconds to apply. */
     SLOW(15),
     REJECTED(50),
@@ -10,6 +10,7 @@ public enum ValueEffect {
     FAILS(45),
     FAILS_ON_ONE(35),
     FAILS_SLOWLY(20),
+    FAILS_SLOWLY_ON_ONE(10),
     /** Ends the process that applies it or starts with it. */
     CRASHES(15);
 
@@ -29,8 +30,10 @@ public enum ValueEffect {
         throw new IllegalArgumentException("number: " + number + " (expected: < 1000)");
     }
 
+    /** Returns the effect of a value. One without a number is good. */
     public static ValueEffect of(String value) {
-        return valueOf(value.substring(0, value.indexOf('-')));
+        int end = value.indexOf('-');
+        return end < 0 ? GOOD : valueOf(value.substring(0, end));
     }
 
     public String toValue(long number) {
@@ -39,9 +42,15 @@ public enum ValueEffect {
 
     /** Returns how long an instance needs to apply a value. Some take longer than a writer waits for its response. */
     public static long measureApplyMillis(String value) {
-        ValueEffect effect = of(value);
-        if (effect != SLOW && effect != FAILS_SLOWLY) return 0;
-        return Math.floorMod(value.hashCode(), 5) == 0 ? 7_000 : 1_000;
+        return switch (of(value)) {
+            case SLOW -> Math.floorMod(value.hashCode(), 5) == 0 ? 7_000 : 1_000;
+            case FAILS_SLOWLY, FAILS_SLOWLY_ON_ONE -> Math.floorMod(value.hashCode(), 2) == 0 ? 7_000 : 1_000;
+            default -> 0;
+        };
+    }
+
+    boolean isGood() {
+        return this == GOOD || this == SLOW;
     }
 
     boolean isRejected(boolean strict) {
@@ -49,6 +58,8 @@ public enum ValueEffect {
     }
 
     boolean fails(boolean strict) {
-        return this == FAILS || this == FAILS_SLOWLY || (strict && this == FAILS_ON_ONE);
+        return this == FAILS
+                || this == FAILS_SLOWLY
+                || (strict && (this == FAILS_ON_ONE || this == FAILS_SLOWLY_ON_ONE));
     }
 }

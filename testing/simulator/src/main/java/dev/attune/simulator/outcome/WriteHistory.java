@@ -6,15 +6,13 @@ import java.util.TreeMap;
 
 /**
  * The writes of one environment, what its instances did, and its state after the faults have stopped. No two files have the same key.
- *
- * @param healthyNodes whether no node and no network had a fault
  */
 public record WriteHistory(
         List<RecordedWrite> writes,
         List<InstanceEvent> events,
         List<FinalFile> files,
         List<FinalInstance> instances,
-        boolean healthyNodes) {
+        RunConditions conditions) {
     public WriteHistory {
         writes = List.copyOf(writes);
         events = List.copyOf(events);

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 public record WriteResponse(
         Outcome outcome, long release, int applied, int missed, Set<String> unchecked, String blamed, String text) {
     private static final Pattern COUNT = Pattern.compile("applied on (\\d+) of (\\d+)");
+    private static final Pattern INSTANCE = Pattern.compile("\\w+/[\\w-]+|and (\\d+) more");
     private static final Pattern BLAME = Pattern.compile("(\\w+/[\\w-]+) (?:rejected|could not apply) the release");
     private static final Pattern UNCHECKED = Pattern.compile(
             "unconfirmed by [^;]*|no vote from [^;(]*|no instance of [^;]* checked|\\w+/[^;]* abstained");
@@ -51,13 +52,21 @@ public record WriteResponse(
         Matcher count = COUNT.matcher(text);
         boolean counts = count.find();
         int applied = counts ? Integer.parseInt(count.group(1)) : 0;
-        int missed = counts ? Integer.parseInt(count.group(2)) - applied : 0;
+        int missed = counts ? Integer.parseInt(count.group(2)) - applied : countNamed(text);
         Set<String> unchecked = readers.stream()
                 .filter(each -> ALL_UNCHECKED.matcher(text).find()
                         || UNCHECKED.matcher(text).results().anyMatch(found -> found.group()
                                 .contains(each)))
                 .collect(Collectors.toSet());
         return new WriteResponse(Outcome.RELEASED, release, applied, missed, unchecked, "", text);
+    }
+
+    /** An SDK writer gets no summary, but its warnings name the instances that were missed. */
+    private static int countNamed(String warnings) {
+        return INSTANCE.matcher(warnings)
+                .results()
+                .mapToInt(each -> each.group(1) == null ? 1 : Integer.parseInt(each.group(1)))
+                .sum();
     }
 
     /** Reads the reason for which a write has failed. */

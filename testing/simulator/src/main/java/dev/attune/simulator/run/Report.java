@@ -42,6 +42,7 @@ final class Report {
         text.append(String.format("%nStates reached%n"));
         summary.reached()
                 .forEach((name, count) -> text.append(String.format(Locale.ROOT, "  %-44s %,12d%n", name, count)));
+        text.append(summary.describeOutcomes());
         List<String> unreached = summary.unreached();
         text.append(String.format("%nnot reached: %s%n", unreached.isEmpty() ? "none" : String.join(", ", unreached)));
         text.append(String.format(Locale.ROOT, "seeds whose order was not decided: %d%n", summary.undecided()));

@@ -2,6 +2,7 @@ package dev.attune.simulator.run;
 
 import dev.attune.simulator.fault.FaultCounts;
 import dev.attune.simulator.fault.FaultKind;
+import dev.attune.simulator.outcome.OutcomeCounts;
 import dev.attune.simulator.reach.MarkerCoverage;
 import dev.attune.simulator.world.SeedResult;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ public final class SeedSummary {
     private final FaultCounts faults = new FaultCounts();
     private final MarkerCoverage reach = new MarkerCoverage();
     private final List<SeedResult> failures = new ArrayList<>();
+    private final OutcomeCounts outcomes = new OutcomeCounts();
     private long seeds;
     private long events;
     private long virtualMicros;
@@ -34,6 +36,7 @@ public final class SeedSummary {
         if (figures.undecided()) undecided++;
         faults.add(figures.faults());
         reach.add(figures.reach());
+        outcomes.add(figures.outcomes());
         if (!result.passed()) failures.add(result);
         return failures.size();
     }
@@ -82,6 +85,10 @@ public final class SeedSummary {
 
     public synchronized List<String> unreached() {
         return reach.unreached();
+    }
+
+    synchronized String describeOutcomes() {
+        return outcomes.describe();
     }
 
     /** The failed seeds, lowest first. */

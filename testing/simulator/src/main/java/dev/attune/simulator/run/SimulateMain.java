@@ -37,7 +37,7 @@ public final class SimulateMain implements Callable<Integer> {
             names = "--world",
             paramLabel = "WHAT",
             defaultValue = "cluster",
-            description = "What to test: cluster, rollouts or writes (default: ${DEFAULT-VALUE}).")
+            description = "What to test: cluster, rollouts, writes or deployments (default: ${DEFAULT-VALUE}).")
     String world = "cluster";
 
     @Option(
@@ -101,10 +101,10 @@ public final class SimulateMain implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         require(engine.equals("paxos"), "--engine", engine, "paxos");
         require(
-                List.of("cluster", "rollouts", "writes").contains(world),
+                List.of("cluster", "rollouts", "writes", "deployments").contains(world),
                 "--world",
                 world,
-                "cluster, rollouts or writes");
+                "cluster, rollouts, writes or deployments");
         require(output.equals("text") || output.equals("json"), "--output", output, "text or json");
         require(seeds >= 1, "--seeds", String.valueOf(seeds), ">= 1");
         require(threads >= 1, "--threads", String.valueOf(threads), ">= 1");

@@ -2,6 +2,7 @@ package dev.attune.simulator.run;
 
 import dev.attune.simulator.fleet.FleetParts;
 import dev.attune.simulator.fleet.FleetSimulation;
+import dev.attune.simulator.outcome.WriteWorkload;
 import dev.attune.simulator.world.Parts;
 import dev.attune.simulator.world.SeedResult;
 import dev.attune.simulator.world.Simulation;
@@ -31,7 +32,14 @@ enum SimulatedWorld {
     WRITES("writes", "ended") {
         @Override
         SeedResult run(long seed, @Nullable Consumer<String> lines) {
-            return WriteSimulation.run(seed, WriteParts.real(), lines);
+            return WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), lines);
+        }
+    },
+    /** Good writes while instances start and stop. */
+    DEPLOYMENTS("writes", "ended") {
+        @Override
+        SeedResult run(long seed, @Nullable Consumer<String> lines) {
+            return WriteSimulation.run(seed, WriteWorkload.DEPLOYMENTS, WriteParts.real(), lines);
         }
     };
 

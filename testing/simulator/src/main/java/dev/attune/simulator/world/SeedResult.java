@@ -2,6 +2,7 @@ package dev.attune.simulator.world;
 
 import dev.attune.simulator.fault.FaultCounts;
 import dev.attune.simulator.judge.BrokenInvariant;
+import dev.attune.simulator.outcome.OutcomeCounts;
 import dev.attune.simulator.reach.MarkerCoverage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,8 @@ public record SeedResult(
             long chosen,
             boolean undecided,
             FaultCounts faults,
-            MarkerCoverage reach) {}
+            MarkerCoverage reach,
+            OutcomeCounts outcomes) {}
 
     public boolean passed() {
         return failure == null;

@@ -19,6 +19,7 @@ import dev.attune.simulator.judge.ChosenLog;
 import dev.attune.simulator.judge.HeldLeases;
 import dev.attune.simulator.judge.Invariant;
 import dev.attune.simulator.net.SimNetwork;
+import dev.attune.simulator.outcome.OutcomeCounts;
 import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.MarkerCoverage;
 import dev.attune.simulator.time.EventHeap;
@@ -158,7 +159,8 @@ public final class Simulation {
                     ledger.chosenIndex(),
                     undecided,
                     counts,
-                    reach);
+                    reach,
+                    new OutcomeCounts());
         }
     }
 

@@ -55,5 +55,15 @@ enum SimFile {
      * @param lock the number of a write or rollout; 0 for none
      * @param switchRevision when {@code stable} became current
      */
-    record Head(Release stable, Release former, long lock, long switchRevision) {}
+    record Head(Release stable, Release former, long lock, long switchRevision) {
+        /** Returns whether the current release may still be rolled back. */
+        boolean isUndecided() {
+            return lock != 0 && !stable.equals(former);
+        }
+
+        /** Returns the id under which updates list the write of the current release. It stays the same after a handover. */
+        long writeId() {
+            return switchRevision;
+        }
+    }
 }

@@ -64,7 +64,7 @@ final class SimVoteRound {
             return;
         }
         for (VoterSession each : unasked)
-            each.direct(createDirective(Directive.Kind.PREPARE, NodeVotes.VOTE_STEP), proposal.release());
+            each.requestVote(createDirective(Directive.Kind.PREPARE, NodeVotes.VOTE_STEP), proposal.release());
         unasked.clear();
     }
 
@@ -96,7 +96,7 @@ final class SimVoteRound {
     }
 
     private void sendToAll(Directive.Kind kind) {
-        for (VoterSession each : votes.listVoters()) each.direct(createDirective(kind, NodeVotes.LAST_STEP), null);
+        for (VoterSession each : votes.listVoters()) each.direct(createDirective(kind, NodeVotes.LAST_STEP), true);
     }
 
     private Directive createDirective(Directive.Kind kind, long step) {

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One random write through one node, from its request to its final response. It carries out the verdicts of its {@link SimPoll}. */
+/** One write through one node, from its request to its final response. It carries out the verdicts of its {@link SimPoll}. */
 final class SimWrite {
     private static final long TURN_MILLIS = 4_000;
     private static final long URGENT_MILLIS = 1_000;
@@ -34,21 +34,21 @@ final class SimWrite {
     private final String id;
     private final Map<String, String> edit;
     private final boolean urgent;
+    private final Runnable onEnd;
     private final long startMillis;
     private final Set<String> seenApplications = new TreeSet<>();
     private String unchecked = "";
     private boolean handedOver;
     private boolean ended;
 
-    SimWrite(WriteWorld world, VotingNode node) {
+    SimWrite(WriteWorld world, VotingNode node, SimFile file, ValueEffect effect, boolean urgent, Runnable onEnd) {
         this.world = world;
         this.node = node;
-        file = world.random.one(SimFile.ALL);
-        // A run has few writes, so half of them draw any effect with equal chances.
-        id = (world.random.permille(500) ? ValueEffect.GOOD : world.random.one(List.of(ValueEffect.values())))
-                .toValue(world.nextNumber());
+        this.file = file;
+        this.urgent = urgent;
+        this.onEnd = onEnd;
+        id = effect.toValue(world.nextNumber());
         edit = Map.of(world.random.one(file.keys()), id);
-        urgent = world.random.permille(200);
         startMillis = world.now();
         world.note(node.name(), (urgent ? "forces " : "writes ") + edit);
         node.after(world.drawDelay(), urgent ? this::force : this::attempt);
@@ -185,5 +185,6 @@ final class SimWrite {
         world.note(node.name(), id + " " + response.outcome());
         RecordedWrite.Mode mode = urgent ? RecordedWrite.Mode.IMMEDIATE : RecordedWrite.Mode.CHECKED;
         world.writes.add(new RecordedWrite(id, mode, file.name(), edit, startMillis, world.now(), response));
+        onEnd.run();
     }
 }

@@ -1,7 +1,9 @@
 package dev.attune.simulator.writes;
 
 import dev.attune.client.rollout.Participation;
+import dev.attune.client.rollout.Receipt;
 import dev.attune.client.session.Backoff;
+import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.simulator.outcome.InstanceEvent.Kind;
@@ -12,21 +14,22 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One process of an instance. It hosts the SDK's {@link Participation}, with one listener thread that slow values block. */
 final class VoterProcess {
     private static final Backoff BACKOFF = new Backoff(100, 5_000);
-    private static final long REPORT_MILLIS = 200;
-    private static final SimConfig NONE = SimConfig.of(List.of());
+
+    private static final SimConfig NONE = SimConfig.of(List.of(), Set.of());
 
     private final WriteWorld world;
     private final InstanceRef instance;
     private final Runnable onExit;
     private final RecordingApplication application;
     private final Participation<SimConfig> participation = new Participation<>(SimConfig::hasSameReleases);
-    private final SimFileStatus status = new SimFileStatus();
+
     private final ArrayDeque<Runnable> listener = new ArrayDeque<>();
     private final ArrayDeque<Runnable> whileFrozen = new ArrayDeque<>();
     private Optional<VoterSession> session = Optional.empty();
@@ -34,11 +37,20 @@ final class VoterProcess {
     private SimConfig offered = NONE;
     // The latest update that the application has accepted or rejected.
     private SimConfig decided = NONE;
+    // The latest update, while the next one may still take its place.
+    private @Nullable QueuedUpdate replaceable;
     private boolean applying;
-    private boolean reportDue;
+
     private boolean frozen;
+    // Whether the application has its first values, and holds updates back until it has started.
+    private boolean starting;
     private boolean dying;
     private boolean ended;
+
+    /** An update that waits for the listener thread. */
+    private static final class QueuedUpdate {
+        boolean superseded;
+    }
 
     /** @param reason empty if the application accepts the configuration */
     private record Validation(SimConfig config, String reason) {}
@@ -60,18 +72,21 @@ final class VoterProcess {
     }
 
     boolean isRunning() {
-        return !ended && !frozen && !dying && !active.releases().isEmpty();
+        return !ended && !frozen && !starting && !dying && !active.releases().isEmpty();
     }
 
     boolean isIdle() {
-        return isRunning() && !applying && !reportDue && session.isPresent();
+        return isRunning() && !applying && session.isPresent();
     }
 
+    /** Statuses decide nothing, so they are not simulated. A process counts as broken if it does not run what it was sent. */
     WriteHistory.FinalInstance describe() {
         return new WriteHistory.FinalInstance(
                 instance.toString(),
                 application.running(),
-                session.map(VoterSession::describe).orElse(WriteHistory.ReportedStatus.BEHIND));
+                application.running().equals(offered.values())
+                        ? WriteHistory.ReportedStatus.CURRENT
+                        : WriteHistory.ReportedStatus.BROKEN);
     }
 
     /** Runs something in the process. It waits during a freeze, and is lost after the end. */
@@ -105,10 +120,13 @@ final class VoterProcess {
         session.ifPresent(VoterSession::cut);
     }
 
+    /** Records that its connection is broken, which it may notice only later. */
+    void recordDisconnection() {
+        if (!ended) application.record(Kind.RECONNECTING);
+    }
+
     void reconnect(int attempt) {
         session = Optional.empty();
-        // A node cannot tell that a process which reconnects is still starting.
-        if (dying) return;
         after(BACKOFF.delayMillis(attempt, world.random), () -> {
             List<VotingNode> nodes =
                     world.nodes.stream().filter(VotingNode::isAlive).toList();
@@ -125,20 +143,44 @@ final class VoterProcess {
             after(world.drawDelay(), () -> subscribe(node, revision));
         } else {
             world.note(instance.id(), "connects to " + node.name());
-            session = Optional.of(new VoterSession(world, node, this, active.equals(NONE)));
+            session = Optional.of(new VoterSession(world, node, this));
             node.join(session.get());
-            if (!active.equals(NONE)) reportSoon();
+            application.record(Kind.RECONNECTED);
         }
     }
 
+    /** Returns whether it has a configuration that lacks this undecided write. */
+    boolean hasMissed(long writeId) {
+        return !offered.equals(NONE) && !offered.openWrites().contains(writeId);
+    }
+
+    /** A process that is behind skips to the newest update, but not across an undecided write or a directive. */
     void updated(SimConfig next) {
-        if (next.hasSameReleases(offered)) return;
+        boolean bringsWrite = !next.listWritesSince(offered).isEmpty();
+        if (next.hasSameReleases(offered) && !bringsWrite) return;
         offered = next;
-        if (active.equals(NONE)) start(next);
-        else enqueue(() -> decide(next));
+        if (active.equals(NONE)) {
+            start(next);
+            return;
+        }
+        boolean alone = bringsWrite && world.parts.appliesWritesAlone();
+        QueuedUpdate queued = new QueuedUpdate();
+        if (replaceable != null) replaceable.superseded = !alone;
+        replaceable = alone ? null : queued;
+        enqueue(() -> {
+            if (queued.superseded && !participation.isDecided(active, next)) world.mark(WriteMarker.SKIPPED_UPDATE);
+            else decide(next);
+        });
+        enqueue(() -> participation.retain(next.openWrites()));
     }
 
     void directed(Directive directive, @Nullable SimConfig trial) {
+        Optional<Answer> abstention = starting ? participation.abstainWhileStarting(directive) : Optional.empty();
+        if (abstention.isPresent()) {
+            session.ifPresent(each -> each.answer(abstention.get()));
+            return;
+        }
+        replaceable = null;
         enqueue(() -> participation.directed(directive, trial).forEach(this::carryOut));
     }
 
@@ -146,12 +188,16 @@ final class VoterProcess {
     private void start(SimConfig first) {
         active = first;
         decided = first;
-        application.load(first.values(), world.now(), !world.healed);
-        status.recordApplied(first, first, "");
-        reportSoon();
+        application.load(first.values(), world.now());
+        participation.issue(first.openWrites(), new Receipt(Answer.Kind.APPLIED, "", false, false), true);
         dying = isFatal(first.values());
-        if (dying) after(world.random.between(0, 500), () -> exit(false));
-        else application.record(Kind.STARTED);
+        if (dying) after(world.random.between(0, 1_500), () -> exit(false));
+        starting = true;
+        after(world.random.permille(300) ? world.random.between(1, 1_000) : 0, () -> {
+            starting = false;
+            if (!dying) application.record(Kind.STARTED);
+            runListener();
+        });
     }
 
     private boolean isFatal(Map<String, String> values) {
@@ -164,7 +210,8 @@ final class VoterProcess {
     }
 
     private void runListener() {
-        while (!applying && !ended && !listener.isEmpty()) listener.remove().run();
+        while (!starting && !applying && !ended && !listener.isEmpty())
+            listener.remove().run();
     }
 
     private void carryOut(Participation.Act<SimConfig> act) {
@@ -185,23 +232,23 @@ final class VoterProcess {
                         values.replace(key, rejected, active.values().get(key)));
         if (values.equals(next.values())) return new Validation(next, reason);
         world.mark(WriteMarker.HELD_BACK_REJECTED_VALUE);
-        SimConfig partial = new SimConfig(next.releases(), values);
+        SimConfig partial = next.withValues(values);
         return new Validation(partial, application.validate(partial.listChangedValues(active)));
     }
 
     private void decide(SimConfig next) {
         Validation result = participation
                 .findDecided(active, next)
-                .map(known -> new Validation(known, ""))
+                .map(known -> new Validation(next.withValues(known.values()), ""))
                 .orElseGet(() -> validate(next));
         decided = next;
         if (result.reason().isEmpty()) {
             apply(result.config());
             return;
         }
+        participation.issue(
+                next.listWritesSince(active), new Receipt(Answer.Kind.REJECTED, result.reason(), true, false), false);
         participation.vetoed(result.reason());
-        status.recordVeto(active, next, result.reason());
-        reportSoon();
     }
 
     private void apply(SimConfig next) {
@@ -211,6 +258,7 @@ final class VoterProcess {
         Map<String, String> changed = next.listChangedValues(before);
         long millis = application.startApplying(changed);
         if (isFatal(changed)) {
+            application.recordDeath(changed);
             exit(false);
             return;
         }
@@ -218,19 +266,10 @@ final class VoterProcess {
         after(millis + world.drawDelay(), () -> {
             String failure = application.finishApplying(changed);
             if (!next.hasSameReleases(before)) participation.applied(failure);
-            status.recordApplied(before, next, failure);
-            reportSoon();
+            Answer.Kind kind = failure.isEmpty() ? Answer.Kind.APPLIED : Answer.Kind.FAILED;
+            participation.issue(next.openWrites(), new Receipt(kind, failure, true, false), next.isWhole());
             applying = false;
             runListener();
-        });
-    }
-
-    private void reportSoon() {
-        if (reportDue) return;
-        reportDue = true;
-        after(world.random.between(0, REPORT_MILLIS), () -> {
-            reportDue = false;
-            session.ifPresent(each -> each.report(status.toReport(active)));
         });
     }
 }

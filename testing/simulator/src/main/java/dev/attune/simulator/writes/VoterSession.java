@@ -2,23 +2,17 @@ package dev.attune.simulator.writes;
 
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
-import dev.attune.model.session.ClientFrame;
 import dev.attune.rollout.record.InstanceRef;
-import dev.attune.rollout.write.LegacyAnswers;
-import dev.attune.rollout.write.ReleaseEffect;
-import dev.attune.simulator.outcome.WriteHistory;
 import dev.attune.simulator.reach.WriteMarker;
 import dev.attune.simulator.writes.SimFile.Head;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/** One connection between a process and a node. The node's end hosts a {@link LegacyAnswers}. */
+/** One connection between a process and a node. */
 final class VoterSession {
     private final WriteWorld world;
     private final VotingNode node;
@@ -26,21 +20,15 @@ final class VoterSession {
     private final long id;
     private final Consumer<Runnable> down;
     private final Consumer<Runnable> up;
-    private final Map<String, ClientFrame.FileState> status = new HashMap<>();
-    private final LegacyAnswers evidence = new LegacyAnswers(status::values, Set::of);
-    // 0 if the process had its values before this connection.
-    private final long startRevision;
-    private long lastLock;
     private boolean broken;
 
-    VoterSession(WriteWorld world, VotingNode node, VoterProcess process, boolean first) {
+    VoterSession(WriteWorld world, VotingNode node, VoterProcess process) {
         this.world = world;
         this.node = node;
         this.process = process;
         id = world.nextNumber();
         down = world.openChannel();
         up = world.openChannel();
-        startRevision = first ? node.revision() : 0;
     }
 
     long id() {
@@ -55,86 +43,77 @@ final class VoterSession {
         return file.readers().contains(instance().application());
     }
 
-    boolean startedWith(long lock) {
-        return findLocked(lock)
-                .map(each -> startRevision >= each.switchRevision())
-                .orElse(true);
+    /** Returns the node's present state, as if these undecided writes were rolled back. */
+    private SimConfig readConfig(List<Head> without) {
+        List<SimFile.Release> releases = new ArrayList<>();
+        Set<Long> openWrites = new TreeSet<>();
+        for (Head each : node.heads()) {
+            if (!reads(each.stable().file())) continue;
+            releases.add(without.contains(each) ? each.former() : each.stable());
+            if (each.isUndecided() && !without.contains(each)) openWrites.add(each.writeId());
+        }
+        return SimConfig.of(releases, openWrites);
     }
 
-    private Optional<Head> findLocked(long lock) {
-        return node.heads().stream().filter(each -> each.lock() == lock).findFirst();
+    /** Sends the state without the undecided writes that the process lacks, and then each of these. A new process gets one update. */
+    void catchUp() {
+        List<Head> missing = node.heads().stream()
+                .filter(each -> each.isUndecided() && reads(each.stable().file()) && process.hasMissed(each.writeId()))
+                .sorted(Comparator.comparingLong(Head::switchRevision))
+                .toList();
+        if (missing.size() > 1) world.mark(WriteMarker.CAUGHT_UP_WITH_SEVERAL_WRITES);
+        if (world.parts.catchesUpInSteps())
+            for (int i = 0; i < missing.size(); i++) sendUpdate(readConfig(missing.subList(i, missing.size())));
+        sendUpdate();
     }
 
-    private SimConfig readConfig() {
-        return SimConfig.of(node.heads().stream()
-                .map(Head::stable)
-                .filter(each -> reads(each.file()))
-                .toList());
+    void sendUpdate() {
+        sendUpdate(readConfig(List.of()));
     }
 
-    void sendUpdate(long lock) {
-        lastLock = lock;
-        SimConfig next = readConfig();
+    private void sendUpdate(SimConfig next) {
         send(down, () -> process.receive(() -> process.updated(next)));
     }
 
-    /** @param proposal null unless the directive requests a vote */
-    void direct(Directive directive, SimFile.@Nullable Release proposal) {
-        boolean ambiguous = directive.kind() == Directive.Kind.COMMIT && lastLock != directive.rollout();
-        evidence.asked(
-                directive,
-                ambiguous
-                        ? findLocked(directive.rollout()).map(this::findEffect).orElse(null)
-                        : null);
-        SimConfig trial = proposal == null ? null : readConfig().with(proposal);
+    void requestVote(Directive directive, SimFile.Release proposal) {
+        SimConfig trial = readConfig(List.of()).with(proposal);
         send(down, () -> process.receive(() -> process.directed(directive, trial)));
     }
 
-    private ReleaseEffect findEffect(Head locked) {
-        SimConfig after = readConfig();
-        SimConfig before = after.with(locked.former());
-        return new ReleaseEffect(before.toUpdate(after), after.toUpdate(before), true);
+    /** @param needsSwitch see {@link Directive.Subject} */
+    void direct(Directive directive, boolean needsSwitch) {
+        Directive sent = node.heads().stream()
+                .filter(each ->
+                        directive.kind().requestsResult() && each.lock() == directive.rollout() && each.isUndecided())
+                .findFirst()
+                .map(each -> world.parts.requestReceipt(directive, new Directive.Subject(each.writeId(), needsSwitch)))
+                .orElse(directive);
+        send(down, () -> process.receive(() -> process.directed(sent, null)));
     }
 
     void answer(Answer answer) {
-        send(up, () -> world.parts.attribute(evidence, answer).ifPresentOrElse(this::forward, () -> {
-            world.mark(WriteMarker.AWAITED_STATUS);
-            node.after(LegacyAnswers.STATUS_MILLIS, () -> evidence.settle(answer.rollout())
-                    .ifPresent(this::forward));
-        }));
-    }
-
-    void report(List<ClientFrame.FileState> states) {
+        if (answer.findAbstention().filter(Answer.NOT_SWITCHED::equals).isPresent())
+            world.mark(WriteMarker.STARTED_WITH_OPEN_WRITE);
         send(up, () -> {
-            states.forEach(each -> status.put(each.file(), each));
-            evidence.reported().forEach(this::forward);
+            world.trace.note(
+                    instance().id(),
+                    answer.findAbstention().isPresent() ? "abstains" : "says " + answer.kind(),
+                    answer.rollout(),
+                    answer.step());
+            node.answered(this, answer);
         });
-    }
-
-    private void forward(Answer answer) {
-        world.trace.note(instance().id(), "counts as " + answer.kind(), answer.rollout(), answer.step());
-        node.answered(this, answer);
-    }
-
-    /** Returns what the node would show of the instance. */
-    WriteHistory.ReportedStatus describe() {
-        if (broken || status.isEmpty()) return WriteHistory.ReportedStatus.BEHIND;
-        return status.values().stream()
-                        .allMatch(each -> each.applied()
-                                && Objects.requireNonNull(each.keys()).all().isEmpty())
-                ? WriteHistory.ReportedStatus.CURRENT
-                : WriteHistory.ReportedStatus.BROKEN;
     }
 
     /** Closes the process's end. What it has sent still arrives. */
     void close(boolean orderly) {
-        send(up, () -> node.leave(this, orderly));
+        send(up, () -> node.leave(this, world.parts.isOrderly(orderly)));
     }
 
     /** Breaks the connection. What is in flight is lost, and each end notices that in its own time. */
     void cut() {
         if (broken) return;
         broken = true;
+        process.recordDisconnection();
         world.after(world.drawDelay(), () -> node.leave(this, false));
         world.after(world.drawDelay(), () -> process.receive(() -> process.reconnect(0)));
     }

@@ -122,7 +122,7 @@ final class VotingNode {
         for (Event each : entry.events()) rollouts.changed(each).ifPresent(agent::changed);
         for (Head each : heads())
             if (each.switchRevision() == entry.revision())
-                listSessions(each.stable().file()).forEach(session -> session.sendUpdate(each.lock()));
+                listSessions(each.stable().file()).forEach(VoterSession::sendUpdate);
         rounds.values().forEach(SimVoteRound::sendDue);
         runAgent();
     }
@@ -130,7 +130,7 @@ final class VotingNode {
     void join(VoterSession session) {
         sessions.put(session.id(), session);
         lostMillis.remove(session.instance().application());
-        session.sendUpdate(0);
+        session.catchUp();
         rounds.values().forEach(each -> each.join(session));
         agent.subscribed(session.id(), SimFile.ENVIRONMENT, session.instance());
         runAgent();
@@ -141,12 +141,16 @@ final class VotingNode {
         String application = session.instance().application();
         rounds.values()
                 .forEach(each -> each.record(votes -> {
-                    votes.disconnected(session);
-                    if (orderly) votes.drop(session);
+                    if (orderly) votes.departed(session);
+                    else votes.disconnected(session);
                 }));
         agent.unsubscribed(session.id());
-        if (orderly) agent.departed(SimFile.ENVIRONMENT, session.instance(), world.now());
-        else lostMillis.put(application, world.now());
+        if (orderly) {
+            agent.departed(SimFile.ENVIRONMENT, session.instance(), world.now());
+            lostMillis.remove(application);
+        } else {
+            lostMillis.put(application, world.now());
+        }
         runAgent();
     }
 
@@ -174,10 +178,7 @@ final class VotingNode {
                     Objects.requireNonNull(rollouts.find(new RolloutId(SimFile.ENVIRONMENT, directive.rollout())));
             InstanceProgress progress = Objects.requireNonNull(rollout.targets().get(session.instance()))
                     .progress();
-            if (FleetRules.needsSwitch(rollout.record().plan(), progress, directive)
-                    && session.startedWith(directive.rollout()))
-                after(0, () -> answered(session, Answer.abstain(directive, FleetRules.NOT_SWITCHED)));
-            else session.direct(directive, null);
+            session.direct(directive, FleetRules.needsSwitch(rollout.record().plan(), progress, directive));
         }
         for (InstanceWrite write : agent.writes(world.now()))
             world.after(world.drawDelay(), () -> {

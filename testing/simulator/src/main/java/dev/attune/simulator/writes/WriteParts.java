@@ -1,7 +1,6 @@
 package dev.attune.simulator.writes;
 
-import dev.attune.model.rollout.Answer;
-import dev.attune.rollout.write.LegacyAnswers;
+import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteVerdict;
@@ -24,9 +23,24 @@ public interface WriteParts {
         return decision.decide(nowMillis);
     }
 
-    /** Returns the response of an instance that counts, or nothing if it waits for the instance's status. */
-    default Optional<Answer> attribute(LegacyAnswers evidence, Answer answer) {
-        return evidence.answered(answer);
+    /** Returns the directive that asks for the result of a write. */
+    default Directive requestReceipt(Directive directive, Directive.Subject write) {
+        return directive.about(write);
+    }
+
+    /** Returns whether an instance that has reconnected gets each undecided write in an update of its own. */
+    default boolean catchesUpInSteps() {
+        return true;
+    }
+
+    /** Returns whether an instance that is behind keeps an update with an undecided write apart from its neighbours. */
+    default boolean appliesWritesAlone() {
+        return true;
+    }
+
+    /** Returns whether a node takes the end of a process for an orderly stop. */
+    default boolean isOrderly(boolean saidGoodbye) {
+        return saidGoodbye;
     }
 
     /** Returns whether an urgent write sees the lock of an open write, and so edits the release before it. */

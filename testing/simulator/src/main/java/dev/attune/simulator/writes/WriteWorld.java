@@ -1,5 +1,7 @@
 package dev.attune.simulator.writes;
 
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.simulator.fault.FaultCounts;
 import dev.attune.simulator.outcome.InstanceEvent;
 import dev.attune.simulator.outcome.RecordedWrite;
 import dev.attune.simulator.random.SeededRandom;
@@ -9,6 +11,8 @@ import dev.attune.simulator.time.EventHeap;
 import dev.attune.simulator.time.RunTrace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +23,9 @@ final class WriteWorld {
     final List<VotingNode> nodes = new ArrayList<>();
     final List<InstanceEvent> events = new ArrayList<>();
     final List<RecordedWrite> writes = new ArrayList<>();
+    final List<SimWrite> requests = new ArrayList<>();
+    final Map<InstanceRef, VoterProcess> processes = new TreeMap<>();
+    final FaultCounts faults = new FaultCounts();
     final SeededRandom random;
     final RunTrace trace;
     final WriteParts parts;

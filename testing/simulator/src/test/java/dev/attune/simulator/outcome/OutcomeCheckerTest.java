@@ -28,7 +28,10 @@ final class OutcomeCheckerTest {
     private final List<ListedRelease> releases = new ArrayList<>();
     private final List<FinalInstance> instances = new ArrayList<>();
     private Map<String, String> current = OLD;
-    private boolean healthyNodes = true;
+    private final List<RunConditions.FaultPeriod> nodeFaults = new ArrayList<>();
+    private Set<String> earlierSdks = Set.of();
+    private WriteWorkload workload = WriteWorkload.FAULTS;
+    private OutcomeCounts counts = new OutcomeCounts();
     private boolean locked;
     private Map<String, Map<String, String>> canaries = Map.of();
 
@@ -64,21 +67,62 @@ final class OutcomeCheckerTest {
     }
 
     @Test
-    void failureOfAnInstanceThatTheResponseOmits_isReportedOnHealthyNodes() {
+    void failureOfAnInstanceThatTheResponseOmits_needsANodeFaultDuringTheWrite() {
         succeed(1, 0);
         did(ONE, Kind.APPLIED);
         did(TWO, Kind.FAILED);
+        nodeFaults.add(new RunConditions.FaultPeriod(20, 90));
         expect(Violation.Kind.OBJECTION_IGNORED);
-        healthyNodes = false;
-        expect();
+        nodeFaults.add(new RunConditions.FaultPeriod(90, 110));
+        expectExcuse(Excuse.NODE_FAULT);
     }
 
     @Test
-    void failureOfAnInstanceThatTheResponseMissed_passes() {
-        succeed(1, 1);
+    void brokenConnection_excusesOnlyItsInstanceAndItsTime() {
+        succeed(1, 0);
         did(ONE, Kind.APPLIED);
         did(TWO, Kind.FAILED);
+        events.add(new InstanceEvent(20, TWO, Kind.RECONNECTING, ""));
+        expectExcuse(Excuse.UNREACHABLE);
+        events.add(new InstanceEvent(90, TWO, Kind.RECONNECTED, ""));
+        events.add(new InstanceEvent(160, ONE, Kind.RECONNECTING, ""));
+        expect(Violation.Kind.OBJECTION_IGNORED);
+    }
+
+    @Test
+    void startWithTheValue_isNoConfirmation() {
+        succeed(1, 1);
+        did(ONE, Kind.LOADED);
+        events.add(new InstanceEvent(160, ONE, Kind.RECONNECTING, ""));
+        expect(Violation.Kind.FALSE_COUNT);
+        earlierSdks = Set.of(ONE);
+        expectExcuse(Excuse.EARLIER_SDK);
+    }
+
+    @Test
+    void badValueThatStays_isCounted() {
+        Map<String, String> bad = Map.of("a", "FAILS-1", "b", "old");
+        writes.add(new RecordedWrite(
+                "FAILS-1",
+                Mode.CHECKED,
+                "file",
+                bad,
+                100,
+                200,
+                WriteResponse.parseSuccess(2, "no instance has checked the release", List.of("orders"))));
+        list("FAILS-1", bad, true);
         expect();
+        assertThat(counts.describe()).contains("Bad values that stayed: 1 of 1", "Good values that failed: 0 of 1");
+    }
+
+    @Test
+    void objectionThatTheResponseMissed_mustHaveBeenLate() {
+        succeed(1, 1);
+        did(ONE, Kind.APPLIED);
+        did(TWO, Kind.REJECTED);
+        expect(Violation.Kind.OBJECTION_IGNORED);
+        events.set(events.size() - 1, new InstanceEvent(3_000, TWO, Kind.REJECTED, "new"));
+        expectExcuse(Excuse.LATE_VOTE);
     }
 
     @Test
@@ -89,15 +133,17 @@ final class OutcomeCheckerTest {
     }
 
     @Test
-    void successAfterAllVotersStopped_passes() {
+    void successAfterAllVotersStopped_mustNameThemIfTheyHadTheValue() {
         succeed(0, 0);
         voteAndEnd(Kind.STOPPED);
-        expect();
+        expectExcuse(Excuse.STARTED_OR_STOPPED);
+        did(ONE, Kind.APPLYING);
+        expect(Violation.Kind.UNCONFIRMED_SUCCESS);
     }
 
     @Test
     void successWithoutAskingRunningInstances_isReportedUnlessTheyWereLongGone() {
-        healthyNodes = false;
+        nodeFaults.add(new RunConditions.FaultPeriod(0, 200));
         succeed(0, 0);
         expect(Violation.Kind.VOTE_SKIPPED);
         for (String each : List.of(ONE, TWO)) events.add(new InstanceEvent(90, each, Kind.RECONNECTING, ""));
@@ -107,9 +153,11 @@ final class OutcomeCheckerTest {
     }
 
     @Test
-    void successThatNamesItsUncheckedApplication_passes() {
+    void successThatNamesItsUncheckedApplication_passesUnlessAVoterDiedOfIt() {
         succeed(0, 2, "orders");
         expect();
+        did(ONE, Kind.DIED);
+        expect(Violation.Kind.UNCONFIRMED_SUCCESS);
     }
 
     @Test
@@ -143,13 +191,49 @@ final class OutcomeCheckerTest {
         did(ONE, Kind.APPLIED);
         expect(Violation.Kind.WRONG_BLAME);
         did(ONE, Kind.IN_BAD_UPDATE);
+        expect(Violation.Kind.WRONG_BLAME);
+        earlierSdks = Set.of(ONE);
+        expectExcuse(Excuse.EARLIER_SDK);
+    }
+
+    @Test
+    void blameForAnotherValue_needsThatValueToHaveBeenHeldBack() {
+        rollBack(ONE);
+        did(ONE, Kind.IN_BAD_UPDATE);
+        events.add(new InstanceEvent(150, ONE, Kind.FAILED, "other"));
+        expect(Violation.Kind.WRONG_BLAME);
+        events.add(new InstanceEvent(50, ONE, Kind.IN_BAD_UPDATE, "other"));
+        expectExcuse(Excuse.HELD_BACK_VALUE);
+    }
+
+    @Test
+    void rollbackAfterOrderlyStops_isReported() {
+        rollBack("");
+        voteAndEnd(Kind.STOPPED);
+        expect(Violation.Kind.NEEDLESS_ROLLBACK);
+    }
+
+    @Test
+    void refusalWithoutAnObjection_needsSilence() {
+        respond(Outcome.REFUSED, "");
+        expect(Violation.Kind.NEEDLESS_REFUSAL);
+        voteAndEnd(Kind.CRASHED);
+        expectExcuse(Excuse.SILENCE);
+    }
+
+    @Test
+    void busyWriteAmongDeployments_isReported() {
+        respond(Outcome.BUSY, "");
         expect();
+        workload = WriteWorkload.DEPLOYMENTS;
+        expect(Violation.Kind.GOOD_WRITE_FAILED);
     }
 
     @Test
     void rollbackOfAConfirmedWrite_needsAnUrgentWrite() {
         rollBack("");
-        expect();
+        events.add(new InstanceEvent(160, TWO, Kind.CRASHED, ""));
+        expectExcuse(Excuse.SILENCE);
         did(ONE, Kind.APPLIED);
         expect(Violation.Kind.NEEDLESS_ROLLBACK);
         writeUrgently(Map.of("b", "urgent"), Map.of("a", "old", "b", "urgent"));
@@ -211,6 +295,7 @@ final class OutcomeCheckerTest {
     @Test
     void historyThatContradictsTheResponse_isReported() {
         respond(Outcome.ROLLED_BACK, "");
+        did(ONE, Kind.FAILED);
         list("new", NEW, true);
         current = OLD;
         expect(Violation.Kind.VIEWS_DIFFER);
@@ -289,10 +374,19 @@ final class OutcomeCheckerTest {
 
     private List<Violation> check() {
         FinalFile file = new FinalFile("file", List.of("orders"), releases, current, locked, canaries);
-        return OutcomeChecker.check(new WriteHistory(writes, events, List.of(file), instances, healthyNodes));
+        counts = new OutcomeCounts();
+        return OutcomeChecker.check(
+                new WriteHistory(
+                        writes, events, List.of(file), instances, new RunConditions(workload, nodeFaults, earlierSdks)),
+                counts);
     }
 
     private void expect(Violation.Kind... kinds) {
         assertThat(check()).extracting(Violation::kind).containsExactly(kinds);
+    }
+
+    private void expectExcuse(Excuse excuse) {
+        expect();
+        assertThat(counts.excuses()).isEqualTo(Map.of(excuse, 1L));
     }
 }

@@ -1,8 +1,7 @@
 package dev.attune.simulator.writes;
 
-import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.rules.Response;
-import dev.attune.rollout.write.LegacyAnswers;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteVerdict;
@@ -10,13 +9,48 @@ import dev.attune.simulator.check.Violation;
 import java.util.Optional;
 import java.util.Set;
 
-/** Bugs that a released version had, each with the violation that shows it. */
+/** Bugs in the mechanisms of a checked write, each with the violation that shows it. */
 enum WriteMutant implements WriteParts {
     /** A report on the instance's latest update counts for whichever write has asked. */
     REPORT_OF_ANOTHER_WRITE(Violation.Kind.FALSE_COUNT) {
         @Override
-        public Optional<Answer> attribute(LegacyAnswers evidence, Answer answer) {
-            return Optional.of(answer);
+        public Directive requestReceipt(Directive directive, Directive.Subject write) {
+            return directive;
+        }
+    },
+    /** A process that has started with a value confirms it, although it may be about to die of it. */
+    START_CONFIRMS(Violation.Kind.FALSE_COUNT) {
+        @Override
+        public Directive requestReceipt(Directive directive, Directive.Subject write) {
+            return directive.about(new Directive.Subject(write.write(), false));
+        }
+    },
+    /** After a reconnection, several writes share an update, and so its result. */
+    CATCH_UP_IN_ONE_UPDATE(Violation.Kind.WRONG_BLAME) {
+        @Override
+        public boolean catchesUpInSteps() {
+            return false;
+        }
+    },
+    /** A slow instance merges the steps again. */
+    SDK_MERGES_WRITES(Violation.Kind.WRONG_BLAME) {
+        @Override
+        public boolean appliesWritesAlone() {
+            return false;
+        }
+    },
+    /** An orderly stop rolls a good value back. */
+    STOP_TAKEN_FOR_CRASH(Violation.Kind.GOOD_WRITE_FAILED) {
+        @Override
+        public boolean isOrderly(boolean saidGoodbye) {
+            return false;
+        }
+    },
+    /** An application that has died of a value counts as having left. */
+    CRASH_TAKEN_FOR_STOP(Violation.Kind.UNCONFIRMED_SUCCESS) {
+        @Override
+        public boolean isOrderly(boolean saidGoodbye) {
+            return true;
         }
     },
     /** A write succeeds as soon as nobody is waited for, even if all its voters have crashed. */

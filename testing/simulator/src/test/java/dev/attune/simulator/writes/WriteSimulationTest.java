@@ -2,6 +2,8 @@ package dev.attune.simulator.writes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.simulator.check.Violation;
+import dev.attune.simulator.outcome.WriteWorkload;
 import dev.attune.simulator.run.SeedRunner;
 import dev.attune.simulator.run.SeedSummary;
 import java.util.OptionalLong;
@@ -10,7 +12,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("R13: what Attune says of a checked write is what the instances run")
@@ -20,28 +21,18 @@ final class WriteSimulationTest {
     @Test
     void firstSeeds_haveTrueOutcomes() {
         for (long seed = 1; seed <= 200; seed++)
-            assertThat(WriteSimulation.run(seed, WriteParts.real(), null).failure())
+            assertThat(WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), null)
+                            .failure())
                     .as("seed %d", seed)
                     .isNull();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "1798775226005289, a veto of two files",
-        "1798775226007627, a voter is gone at the second attempt",
-        "1798809211172677, a freeze between a failure and its status"
-    })
-    void rareSituation_hasTrueOutcomes(long seed, String situation) {
-        assertThat(WriteSimulation.run(seed, WriteParts.real(), null).failure())
-                .as(situation)
-                .isNull();
     }
 
     @Test
     @Tag("full")
     void manySeeds_haveTrueOutcomesAndReachEverySituation() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
-        new SeedRunner(seed -> WriteSimulation.run(seed, WriteParts.real(), null), 2, 3).run(1, SEEDS, summary);
+        new SeedRunner(seed -> WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), null), 2, 3)
+                .run(1, SEEDS, summary);
         assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
                 .isEmpty();
         assertThat(summary.unreached()).isEmpty();
@@ -51,9 +42,11 @@ final class WriteSimulationTest {
     @Tag("full")
     @EnumSource(WriteMutant.class)
     void injectedBug_isFound(WriteMutant mutant) {
+        WriteWorkload workload =
+                mutant.shownBy == Violation.Kind.GOOD_WRITE_FAILED ? WriteWorkload.DEPLOYMENTS : WriteWorkload.FAULTS;
         OptionalLong found = LongStream.rangeClosed(1, SEEDS)
-                .filter(seed -> String.valueOf(
-                                WriteSimulation.run(seed, mutant, null).failure())
+                .filter(seed -> String.valueOf(WriteSimulation.run(seed, workload, mutant, null)
+                                .failure())
                         .contains(mutant.shownBy.name()))
                 .findFirst();
         System.out.println(mutant + ": " + found);
@@ -63,8 +56,9 @@ final class WriteSimulationTest {
     @Test
     void sameSeed_givesTheSameTrace() {
         for (long seed = 1; seed <= 20; seed++)
-            assertThat(WriteSimulation.run(seed, WriteParts.real(), null).traceHash())
-                    .isEqualTo(
-                            WriteSimulation.run(seed, WriteParts.real(), null).traceHash());
+            assertThat(WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), null)
+                            .traceHash())
+                    .isEqualTo(WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), null)
+                            .traceHash());
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -23,6 +24,11 @@ public final class Nemesis {
     private final Consumer<String> told;
     private final List<Thread> threads = new ArrayList<>();
     private final Map<ProcessFaultKind, Integer> done = new EnumMap<>(ProcessFaultKind.class);
+
+    private final List<Span> spans = new CopyOnWriteArrayList<>();
+
+    /** The time of one fault, by {@link System#nanoTime}. */
+    public record Span(long fromNanos, long untilNanos) {}
 
     /** @param told is given a line for each fault */
     public Nemesis(SiteCluster centre, StoreAccess load, List<ProcessFaultKind> kinds, Consumer<String> told) {
@@ -67,7 +73,14 @@ public final class Nemesis {
             told.accept(String.format(Locale.ROOT, "%s %s, %.1f s", kind, hit, seconds));
         } catch (IOException | TimeoutException | RuntimeException e) {
             told.accept(kind + " was not done: " + e);
+        } finally {
+            spans.add(new Span(begun, System.nanoTime()));
         }
+    }
+
+    /** Returns the times of the faults that have ended. */
+    public List<Span> listSpans() {
+        return List.copyOf(spans);
     }
 
     /** Ends every fault soon, and returns when all are healed; gives how many there were of each kind. */

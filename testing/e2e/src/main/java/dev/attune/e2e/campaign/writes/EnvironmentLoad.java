@@ -2,23 +2,30 @@ package dev.attune.e2e.campaign.writes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.simulator.outcome.InstanceEvent;
 import dev.attune.simulator.outcome.OutcomeChecker;
+import dev.attune.simulator.outcome.RunConditions;
 import dev.attune.simulator.outcome.ValueEffect;
 import dev.attune.simulator.outcome.WriteHistory;
+import dev.attune.simulator.outcome.WriteWorkload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /** One environment with its writers and instances. Environments are independent, so their waits overlap. */
 final class EnvironmentLoad {
     private static final int WRITERS = 3;
+    private static final String EARLIER = "-earlier";
     private static final long CONVERGENCE_MILLIS = 30_000;
 
     private final WorkloadContext context;
@@ -52,15 +59,10 @@ final class EnvironmentLoad {
         boolean faulty = random.nextBoolean();
         for (String application : WorkloadFile.SHARED.readers()) {
             for (int number = 1 + random.nextInt(3); number > 0; number--) {
-                SdkVersion earlier = random.nextInt(3) == 0 ? sdks.earlier() : null;
-                String name = application + "/" + application + "-" + number + (earlier == null ? "" : "-earlier");
+                Optional<SdkVersion> earlier = sdks.drawEarlier(random);
+                String name = application + "/" + application + "-" + number + (earlier.isPresent() ? EARLIER : "");
                 var instance = new SupervisedInstance(
-                        context,
-                        log,
-                        name,
-                        earlier == null ? sdks.current() : earlier,
-                        new Random(random.nextLong()),
-                        faulty);
+                        context, log, name, earlier.orElse(sdks.current()), new Random(random.nextLong()), faulty);
                 instances.add(instance);
                 supervisors.add(threads.submit(() -> {
                     instance.run();
@@ -68,7 +70,7 @@ final class EnvironmentLoad {
                 }));
             }
         }
-        while (instances.stream().anyMatch(each -> each.running().isEmpty())) {
+        while (instances.stream().anyMatch(each -> !each.hasStarted())) {
             if (context.nowMillis() > WorkloadContext.RECOVERY.toMillis())
                 throw new TimeoutException("the instances did not start");
             context.pause(200);
@@ -93,13 +95,17 @@ final class EnvironmentLoad {
     }
 
     void startWriters() {
-        for (int i = 0; i < WRITERS; i++) {
-            RandomWriter writer = createWriter();
-            writers.add(threads.submit(() -> {
-                writer.run();
-                return true;
-            }));
-        }
+        if (context.workload() == WriteWorkload.DEPLOYMENTS)
+            for (WorkloadFile file : WorkloadFile.values()) startWriter(List.of(file));
+        else for (int i = 0; i < WRITERS; i++) startWriter(List.of(WorkloadFile.values()));
+    }
+
+    private void startWriter(List<WorkloadFile> files) {
+        RandomWriter writer = createWriter();
+        writers.add(threads.submit(() -> {
+            writer.run(files);
+            return true;
+        }));
     }
 
     private RandomWriter createWriter() {
@@ -107,7 +113,7 @@ final class EnvironmentLoad {
     }
 
     /** Waits for the outcome of every write and for the instances, and returns the history. */
-    WriteHistory finish(boolean healthyNodes)
+    WriteHistory finish(List<RunConditions.FaultPeriod> nodeFaults)
             throws IOException, InterruptedException, TimeoutException, ExecutionException {
         for (Future<?> each : writers) each.get();
         for (Future<?> each : supervisors) if (each.isDone()) each.get();
@@ -119,7 +125,13 @@ final class EnvironmentLoad {
         long deadline = context.nowMillis() + CONVERGENCE_MILLIS;
         while (true) {
             var states = reader.readInstances(instances);
-            WriteHistory history = new WriteHistory(log.writes(), log.events(), files, states, healthyNodes);
+            List<InstanceEvent> events = log.events();
+            Set<String> earlier = events.stream()
+                    .map(InstanceEvent::instance)
+                    .filter(each -> each.contains(EARLIER))
+                    .collect(Collectors.toSet());
+            WriteHistory history = new WriteHistory(
+                    log.writes(), events, files, states, new RunConditions(context.workload(), nodeFaults, earlier));
             if (OutcomeChecker.hasConverged(history) || context.nowMillis() > deadline) return history;
             TimeUnit.MILLISECONDS.sleep(300);
         }

@@ -16,6 +16,7 @@ final class InstanceProcess {
     private final RecordingApplication application;
     private final BooleanSupplier mortal;
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private boolean dying;
 
     /** @param mortal whether a value can still end the process */
     InstanceProcess(InstanceSockets sockets, RecordingApplication application, BooleanSupplier mortal) {
@@ -25,8 +26,13 @@ final class InstanceProcess {
     }
 
     synchronized void load(Map<String, String> values, long startMillis) {
-        application.load(values, startMillis, mortal.getAsBoolean());
-        crashIfFatal(values);
+        dying = mortal.getAsBoolean() && RecordingApplication.isFatal(values);
+        application.load(values, startMillis);
+    }
+
+    /** Returns whether it has started with a fatal value. */
+    synchronized boolean isDying() {
+        return dying;
     }
 
     String validate(Map<String, String> changed) {
@@ -47,8 +53,10 @@ final class InstanceProcess {
         }
     }
 
-    private void crashIfFatal(Map<String, String> values) {
-        if (RecordingApplication.isFatal(values) && mortal.getAsBoolean()) crash();
+    private synchronized void crashIfFatal(Map<String, String> values) {
+        if (ended.isDone() || !RecordingApplication.isFatal(values) || !mortal.getAsBoolean()) return;
+        application.recordDeath(values);
+        crash();
     }
 
     synchronized void crash() {

@@ -55,6 +55,20 @@ final class InstanceSockets implements AutoCloseable {
         onReconnecting = listener;
     }
 
+    /** Breaks the connections, and goes on accepting new ones. */
+    void cut() {
+        disconnect(listConnections());
+    }
+
+    /** Returns whether both ends have closed every connection, so that nothing is left to relay. */
+    boolean isDrained() {
+        return listConnections().isEmpty();
+    }
+
+    private List<Closeable> listConnections() {
+        return open.stream().filter(AsynchronousSocketChannel.class::isInstance).toList();
+    }
+
     void freeze() {
         thawed = new CompletableFuture<>();
     }
@@ -100,7 +114,8 @@ final class InstanceSockets implements AutoCloseable {
     }
 
     private void write(AsynchronousSocketChannel from, AsynchronousSocketChannel to, ByteBuffer buffer) {
-        to.write(buffer, List.of(from, to), then(count -> {
+        // A failure closes nothing, because the other direction may still have a goodbye to read.
+        to.write(buffer, List.of(), then(count -> {
             if (buffer.hasRemaining()) write(from, to, buffer);
             else read(from, to, buffer);
         }));

@@ -9,10 +9,12 @@ import dev.attune.simulator.outcome.RecordedWrite.Mode;
 import dev.attune.simulator.outcome.ValueEffect;
 import dev.attune.simulator.outcome.WriteResponse;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
+import dev.attune.simulator.outcome.WriteWorkload;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -41,16 +43,20 @@ final class RandomWriter {
                 throw new IllegalStateException(file.address() + " cannot be created");
     }
 
-    /** Writes until the faults stop. */
-    void run() throws InterruptedException {
-        while (!context.isHealing()) {
-            try {
-                writeOnce(WorkloadFile.values()[random.nextInt(WorkloadFile.values().length)]);
-            } catch (IOException e) {
-                // A request before the write has failed, so there is no outcome to record.
-                context.pause(RETRY_MILLIS);
+    /** Writes these files until the faults stop. */
+    void run(List<WorkloadFile> files) throws InterruptedException {
+        try (SdkWriter sdk = new SdkWriter(context, log)) {
+            while (!context.isHealing()) {
+                WorkloadFile file = files.get(random.nextInt(files.size()));
+                try {
+                    if (context.workload() == WriteWorkload.DEPLOYMENTS) writeGood(file, sdk);
+                    else writeAny(file, sdk);
+                } catch (IOException e) {
+                    // A request before the write has failed, so there is no outcome to record.
+                    context.pause(RETRY_MILLIS);
+                }
+                context.pause(random.nextLong(200));
             }
-            context.pause(random.nextLong(200));
         }
     }
 
@@ -63,11 +69,18 @@ final class RandomWriter {
         return true;
     }
 
-    private void writeOnce(WorkloadFile file) throws IOException, InterruptedException {
+    private void writeGood(WorkloadFile file, SdkWriter sdk) throws IOException, InterruptedException {
+        String value = createValue(random.nextInt(20) == 0 ? ValueEffect.SLOW : ValueEffect.GOOD);
+        if (random.nextInt(4) == 0) sdk.publish(file, value);
+        else set(file, file.keys().get(random.nextInt(file.keys().size())), value);
+    }
+
+    private void writeAny(WorkloadFile file, SdkWriter sdk) throws IOException, InterruptedException {
         String key = file.keys().get(random.nextInt(file.keys().size()));
         String value = createValue(ValueEffect.draw(random.nextInt(1_000)));
         int percent = random.nextInt(100);
-        if (percent < 71) set(file, key, value);
+        if (percent < 56) set(file, key, value);
+        else if (percent < 71) sdk.publish(file, value);
         else if (percent < 75) put(file, value);
         else if (percent < 85) force(file, value, key, value);
         else if (percent < 87) forceLastEdit(file);

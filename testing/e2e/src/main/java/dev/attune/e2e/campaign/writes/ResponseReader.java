@@ -34,7 +34,8 @@ final class ResponseReader {
                 .collect(Collectors.joining("; "));
     }
 
-    private static Outcome classify(String code, String detail) {
+    /** Returns the outcome that an error stands for. */
+    static Outcome classify(String code, String detail) {
         return switch (code) {
             case "FAILED_PRECONDITION" -> {
                 if (detail.startsWith("Nothing was published")) yield Outcome.REFUSED;

@@ -22,6 +22,10 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
     private final AttuneClient client;
     private final InstanceSpec instance;
     private final ConfigParticipant participant;
+    private final Function<Map<String, String>, String> apply;
+    // Whether the latest change is left to the placeholder's listener, so that its failure is one of another file's
+    // key.
+    private volatile boolean onlyPlaceholder;
 
     /**
      * Starts to connect.
@@ -36,6 +40,7 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
             String address,
             Function<Map<String, String>, String> validate,
             Function<Map<String, String>, String> apply) {
+        this.apply = apply;
         String[] names = address.split("/", -1);
         instance = InstanceSpec.of(names[2], names[0], names[1]);
         client = AttuneClient.builder()
@@ -53,10 +58,16 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
 
             @Override
             public void apply(ConfigChange change) {
-                String failure = apply.apply(select(change.after(), change.changedKeys()));
-                if (!failure.isEmpty()) throw new IllegalStateException(failure);
+                Map<String, String> changed = select(change.after(), change.changedKeys());
+                onlyPlaceholder = changed.keySet().equals(Set.of(WorkloadFile.REFERENCED_KEY));
+                if (!onlyPlaceholder) applyOrThrow(changed);
             }
         };
+    }
+
+    private void applyOrThrow(Map<String, String> changed) {
+        String failure = apply.apply(changed);
+        if (!failure.isEmpty()) throw new IllegalStateException(failure);
     }
 
     /** Subscribes, and passes the first values to {@code load}. Returns false if no node has responded in time. */
@@ -65,6 +76,9 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
         Config config = client.config(instance);
         Config.Registration starting = config.hold();
         config.participate(participant);
+        config.onChange(WorkloadFile.PLACEHOLDER_KEY, (before, after) -> {
+            if (onlyPlaceholder) applyOrThrow(Map.of(WorkloadFile.REFERENCED_KEY, after.orElseThrow()));
+        });
         ConfigSnapshot first = config.snapshot();
         if (first.files().isEmpty()) return false;
         load.accept(select(first, first.keys().keySet()));
@@ -76,6 +90,9 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
         Map<String, String> values = new TreeMap<>(snapshot.keys());
         values.keySet().retainAll(keys);
         values.remove(WorkloadFile.IMPORT_KEY);
+        values.remove(WorkloadFile.REFERENCED_KEY);
+        String resolved = values.remove(WorkloadFile.PLACEHOLDER_KEY);
+        if (resolved != null) values.put(WorkloadFile.REFERENCED_KEY, resolved);
         return values;
     }
 

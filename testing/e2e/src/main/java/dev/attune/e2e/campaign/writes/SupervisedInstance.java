@@ -2,35 +2,44 @@ package dev.attune.e2e.campaign.writes;
 
 import dev.attune.simulator.outcome.InstanceEvent.Kind;
 import dev.attune.simulator.outcome.RecordingApplication;
+import dev.attune.simulator.outcome.WriteWorkload;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs an instance on a thread of its own: it stops, freezes and crashes it at random, and starts it again. */
+/** Runs an instance on a thread of its own: it stops, freezes and crashes it at random, breaks its connections, and starts it again. */
 final class SupervisedInstance {
     private static final long TICK_MILLIS = 500;
     // A node expects a voter back for five seconds, and this is measured only to a tick.
     private static final long ABSENCE_MILLIS = 5_000 - TICK_MILLIS;
-    private static final int TICKS_PER_FAULT = 120;
+    private static final int TICKS_PER_FAULT = 60;
+    // The SDK shows when it is connected, but not when its subscription has resumed.
+    private static final long RESUMPTION_MILLIS = 3_000;
+    private static final long DRAIN_MILLIS = 5_000;
 
     private final WorkloadContext context;
     private final EnvironmentLog log;
-    private final String name;
+    private final String firstName;
     private final SdkVersion sdk;
     private final Random random;
     private final boolean faulty;
     // Null between two processes.
     private volatile @Nullable InstanceProcess current;
+    private volatile String name;
+    private volatile boolean started;
 
     /**
      * @param name {@code APPLICATION/ID}
-     * @param faulty false if only a value can end it
+     * @param faulty false if only a value or a deployment can end it
      */
     SupervisedInstance(
             WorkloadContext context, EnvironmentLog log, String name, SdkVersion sdk, Random random, boolean faulty) {
         this.context = context;
         this.log = log;
+        this.firstName = name;
         this.name = name;
         this.sdk = sdk;
         this.random = random;
@@ -39,6 +48,10 @@ final class SupervisedInstance {
 
     String name() {
         return name;
+    }
+
+    boolean hasStarted() {
+        return started;
     }
 
     /** Returns the values that it runs; none while it is down. */
@@ -51,7 +64,10 @@ final class SupervisedInstance {
     void run() throws Exception {
         while (!context.isClosed()) {
             runProcess();
-            context.pause(random.nextLong(500, 4_000));
+            // A long pause is a scale-down. A short one turns a fatal value into a crash loop.
+            context.pause(random.nextLong(random.nextInt(10) == 0 ? 15_000 : 2_000));
+            if (context.workload() == WriteWorkload.DEPLOYMENTS && random.nextBoolean())
+                name = firstName + "-r" + log.nextNumber();
         }
     }
 
@@ -71,20 +87,49 @@ final class SupervisedInstance {
                 process.crash();
                 return;
             }
+            if (process.isDying()) {
+                die(process, sockets);
+                return;
+            }
             process.record(Kind.STARTED);
             current = process;
-            sockets.onReconnecting(() -> process.record(Kind.RECONNECTING));
-            supervise(process, sockets, client.connected());
+            started = true;
+            if (context.workload() == WriteWorkload.DEPLOYMENTS) awaitStop(process);
+            else supervise(process, sockets, client.connected());
         } finally {
             current = null;
+            sockets.onReconnecting(() -> {});
             client.connection().close();
+            long deadline = context.nowMillis() + DRAIN_MILLIS;
+            while (!sockets.isDrained() && context.nowMillis() < deadline && !process.awaitEnd(10)) {
+                // Until the goodbye has been relayed.
+            }
             process.end();
         }
+    }
+
+    /** A fatal value ends the process a moment after the SDK has loaded it, so the SDK may still reconnect and respond. */
+    private void die(InstanceProcess process, InstanceSockets sockets) {
+        sockets.onReconnecting(() -> process.record(Kind.RECONNECTING));
+        if (random.nextBoolean()) sockets.cut();
+        if (!process.awaitEnd(random.nextLong(1_500))) process.crash();
+    }
+
+    /** Returns when a short job is done, or when a deployment stops a service. */
+    private void awaitStop(InstanceProcess process) throws InterruptedException {
+        context.pause(random.nextLong(random.nextInt(3) == 0 ? 1_000 : 15_000));
+        while (context.isHealing() && !context.isClosed()) TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
+        process.record(Kind.STOPPED);
     }
 
     /** Returns when the process has crashed, or is to stop. */
     private void supervise(InstanceProcess process, InstanceSockets sockets, BooleanSupplier connected)
             throws InterruptedException {
+        AtomicLong resumedMillis = new AtomicLong(Long.MAX_VALUE);
+        sockets.onReconnecting(() -> {
+            resumedMillis.set(context.nowMillis() + RESUMPTION_MILLIS);
+            process.record(Kind.RECONNECTING);
+        });
         long seenMillis = context.nowMillis();
         boolean wasConnected = false;
         while (!process.awaitEnd(TICK_MILLIS) && !context.isClosed()) {
@@ -94,8 +139,11 @@ final class SupervisedInstance {
             boolean isConnected = connected.getAsBoolean();
             if (wasConnected && isConnected) seenMillis = context.nowMillis();
             wasConnected = isConnected;
+            long dueMillis = resumedMillis.get();
+            if (seenMillis > dueMillis && resumedMillis.compareAndSet(dueMillis, Long.MAX_VALUE))
+                process.record(Kind.RECONNECTED);
             if (!faulty || context.isHealing() || random.nextInt(TICKS_PER_FAULT) != 0) continue;
-            switch (random.nextInt(3)) {
+            switch (random.nextInt(6)) {
                 case 0 -> process.crash();
                 case 1 -> {
                     process.record(Kind.FROZEN);
@@ -104,10 +152,11 @@ final class SupervisedInstance {
                     sockets.thaw();
                     process.record(Kind.THAWED);
                 }
-                default -> {
+                case 2 -> {
                     process.record(Kind.STOPPED);
                     return;
                 }
+                default -> sockets.cut();
             }
         }
     }

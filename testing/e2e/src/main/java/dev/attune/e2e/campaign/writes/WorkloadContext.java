@@ -1,11 +1,13 @@
 package dev.attune.e2e.campaign.writes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.client.AttuneClient;
 import dev.attune.e2e.campaign.site.Site;
 import dev.attune.e2e.campaign.site.SiteCluster;
 import dev.attune.e2e.campaign.site.SiteNode;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.rest.RestClient;
+import dev.attune.simulator.outcome.WriteWorkload;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpResponse;
@@ -31,6 +33,7 @@ final class WorkloadContext implements AutoCloseable {
 
     private final Site site;
     private final SiteCluster cluster;
+    private final WriteWorkload workload;
     private final AsynchronousChannelGroup relays =
             AsynchronousChannelGroup.withFixedThreadPool(1, Executors.defaultThreadFactory());
     private final Instant start = Instant.now();
@@ -42,7 +45,8 @@ final class WorkloadContext implements AutoCloseable {
     private volatile long lastOutageMillis;
     private volatile boolean closed;
 
-    WorkloadContext(Site site, SiteCluster cluster) throws IOException {
+    WorkloadContext(Site site, SiteCluster cluster, WriteWorkload workload) throws IOException {
+        this.workload = workload;
         this.site = site;
         this.cluster = cluster;
     }
@@ -52,7 +56,25 @@ final class WorkloadContext implements AutoCloseable {
     }
 
     long nowMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return toMillis(System.nanoTime());
+    }
+
+    long toMillis(long nanoTime) {
+        return TimeUnit.NANOSECONDS.toMillis(nanoTime - startNanos);
+    }
+
+    WriteWorkload workload() {
+        return workload;
+    }
+
+    /** Returns a new client for a writer. It waits for an outcome as long as a REST writer does. */
+    AttuneClient connectWriter() {
+        return AttuneClient.builder()
+                .endpoints(cluster.endpoints())
+                .token(site.token())
+                .snapshotDirectory(null)
+                .callTimeout(RECOVERY)
+                .build();
     }
 
     String token() {

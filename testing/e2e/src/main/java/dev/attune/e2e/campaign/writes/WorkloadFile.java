@@ -9,11 +9,15 @@ import java.util.stream.Collectors;
 /** The files of each environment. The main files of both applications import the shared one. */
 enum WorkloadFile {
     SHARED("platform", "shared"),
-    ORDERS("orders", "orders"),
     ORDERS_POOL("orders", "pool"),
+    ORDERS("orders", "orders"),
     BILLING("billing", "billing");
 
     static final String IMPORT_KEY = "attune.import";
+    /** A key of {@link #ORDERS} whose value is a placeholder for {@link #REFERENCED_KEY}. */
+    static final String PLACEHOLDER_KEY = "orders.url";
+    /** A key of {@link #ORDERS_POOL} that the application reads only through that placeholder. */
+    static final String REFERENCED_KEY = "pool.a";
 
     private final String application;
     private final String stem;
@@ -55,7 +59,10 @@ enum WorkloadFile {
     /** Returns the content in which all keys have one value. */
     String toContent(String value) {
         String imports = this == ORDERS || this == BILLING ? IMPORT_KEY + "=" + SHARED.address() + "\n" : "";
-        return keys().stream().map(key -> key + "=" + value + "\n").collect(Collectors.joining("", imports, ""));
+        String placeholder = this == ORDERS ? PLACEHOLDER_KEY + "=${" + REFERENCED_KEY + "}\n" : "";
+        return keys().stream()
+                .map(key -> key + "=" + value + "\n")
+                .collect(Collectors.joining("", imports, placeholder));
     }
 
     /** Returns the values in the response to a read of this file. */

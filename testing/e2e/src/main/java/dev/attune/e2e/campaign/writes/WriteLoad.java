@@ -3,7 +3,9 @@ package dev.attune.e2e.campaign.writes;
 import dev.attune.e2e.campaign.site.Site;
 import dev.attune.e2e.campaign.site.SiteCluster;
 import dev.attune.e2e.campaign.site.StoreAccess;
+import dev.attune.simulator.outcome.RunConditions.FaultPeriod;
 import dev.attune.simulator.outcome.WriteHistory;
+import dev.attune.simulator.outcome.WriteWorkload;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -27,23 +30,30 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
     // The SDK would log each bad value. A logger keeps its level only while it is referenced.
     private static final Logger SDK_LOG = Logger.getLogger("dev.attune.client");
     private static final int REVISIONS_KEPT = 100;
+    // After a fault, a node may have to start and catch up, and the cluster to elect a leader.
+    private static final long RECOVERY_MILLIS = 20_000;
 
     private final SiteCluster cluster;
     private final WorkloadContext context;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<EnvironmentLoad> environments = new ArrayList<>();
+    private final List<FaultPeriod> nodeFaults = new ArrayList<>();
 
     /**
      * The SDKs of the instances.
      *
-     * @param earlier that of a third of them; null if all have the current one
+     * @param earlier that of some of them; null if all have the current one
      */
-    public record Sdks(SdkVersion current, @Nullable SdkVersion earlier) {}
+    public record Sdks(SdkVersion current, @Nullable SdkVersion earlier, int earlierPercent) {
+        Optional<SdkVersion> drawEarlier(Random random) {
+            return random.nextInt(100) < earlierPercent ? Optional.ofNullable(earlier) : Optional.empty();
+        }
+    }
 
-    public WriteLoad(Site site, SiteCluster cluster) throws IOException {
+    public WriteLoad(Site site, SiteCluster cluster, WriteWorkload workload) throws IOException {
         SDK_LOG.setLevel(Level.OFF);
         this.cluster = cluster;
-        this.context = new WorkloadContext(site, cluster);
+        this.context = new WorkloadContext(site, cluster, workload);
     }
 
     /** Creates the environments on a healthy cluster, and starts to write. */
@@ -87,12 +97,17 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
         cluster.calls().insist("POST", "/api/v1/kv/compact", "{\"revision\": " + revision + "}", timeout);
     }
 
+    /** Records the time of a fault, by {@link System#nanoTime}. */
+    public void recordNodeFault(long fromNanos, long untilNanos) {
+        nodeFaults.add(new FaultPeriod(context.toMillis(fromNanos), context.toMillis(untilNanos) + RECOVERY_MILLIS));
+    }
+
     /** Stops writing, and returns the histories by environment. The cluster must be healthy again. */
-    public Map<String, WriteHistory> finish(boolean healthyNodes) throws InterruptedException, ExecutionException {
+    public Map<String, WriteHistory> finish() throws InterruptedException, ExecutionException {
         context.heal();
         Map<String, Future<WriteHistory>> pending = new LinkedHashMap<>();
         for (EnvironmentLoad each : environments)
-            pending.put(each.log().environment(), threads.submit(() -> each.finish(healthyNodes)));
+            pending.put(each.log().environment(), threads.submit(() -> each.finish(nodeFaults)));
         Map<String, WriteHistory> histories = new LinkedHashMap<>();
         for (var each : pending.entrySet())
             histories.put(each.getKey(), each.getValue().get());

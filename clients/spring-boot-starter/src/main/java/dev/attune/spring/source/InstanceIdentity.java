@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -57,7 +56,7 @@ final class InstanceIdentity {
                         "attune: the placeholder in " + setting + " has no value when the import runs",
                         "Set that key on the command line, in an environment variable, or in the file that has"
                                 + " spring.config.import.");
-        SortedMap<String, String> labels = new TreeMap<>(instance.labels());
+        Map<String, String> labels = new TreeMap<>(instance.labels());
         defaultLabels.forEach(labels::putIfAbsent);
         // The profiles are only for display, and a restartable instance needs one more label.
         if (labels.size() >= InstanceSpec.LABELS_MAX) labels.remove(ProfileFiles.LABEL);

@@ -137,7 +137,7 @@ public final class ClientFrameCodec {
             case MEASURED:
                 return new ClientFrame.Measured(id, SignalCodec.readMeasurements(in), SignalCodec.readLines(in));
             default:
-                throw new MalformedException("frame kind: " + kind + " (expected: 1..24)");
+                throw new MalformedException("frame kind: " + kind + " (expected: 1..25)");
         }
     }
 

@@ -118,10 +118,11 @@ public final class Agent {
         if (subscriptions.put(subscription, added) != null)
             throw new IllegalStateException("subscription: " + subscription + " twice");
         local.subscriptions.add(added);
-        recentStops.remove(new Name(environment, instance));
+
         stops.forEach((id, unstored) -> {
             // The stop of a target is still stored, so that the new process is not taken for a crash of the old one.
-            if (id.environment().equals(environment) && !isTarget(id, instance)) unstored.remove(instance);
+            if (id.environment().equals(environment) && !isTarget(id, instance))
+                unstored.computeIfPresent(instance, (same, stop) -> stop.beforeEnrolment ? stop : null);
         });
         if (traits.newProcess() && countsStarts)
             added.startedWithRelease = countStart(environment, instance, known -> Math.max(1, known));
@@ -164,6 +165,7 @@ public final class Agent {
         if (byInstance.containsKey(new Name(environment, instance))) return;
         Iterator<Long> oldest = recentStops.values().iterator();
         while (oldest.hasNext() && nowMillis - oldest.next() > ENROLMENT_MILLIS) oldest.remove();
+        recentStops.remove(new Name(environment, instance));
         if (!failed) recentStops.put(new Name(environment, instance), nowMillis);
         rollouts.all().forEach((id, rollout) -> {
             if (failed && rollout.record().plan().restarts().isRequested()) return;
@@ -171,7 +173,11 @@ public final class Agent {
                 stops.computeIfAbsent(id, none -> new TreeMap<>())
                         .put(
                                 instance,
-                                new Stop(nowMillis, !failed && rollout.record().phase() == Phase.PENDING));
+                                new Stop(
+                                        nowMillis,
+                                        !failed
+                                                && rollout.record().phase() == Phase.PENDING
+                                                && rollout.record().plan().isPublished()));
         });
     }
 
@@ -268,8 +274,9 @@ public final class Agent {
         for (Local local : toWrite)
             rollouts.all().forEach((id, rollout) -> {
                 Target target = target(id, local);
+                Stop stop = stops.getOrDefault(id, Map.of()).get(local.instance);
                 boolean ended = failedStarts.getOrDefault(id, Map.of()).containsKey(local.instance)
-                        || stops.getOrDefault(id, Map.of()).containsKey(local.instance);
+                        || (stop != null && !stop.beforeEnrolment);
                 if (target != null && !ended && !hasUnstoredStart(id, local.instance))
                     write(local, rollout, target, nowMillis).ifPresent(writes::add);
             });
@@ -334,10 +341,13 @@ public final class Agent {
             Target target = rollouts.findTarget(id, instance);
             if (rollout == null || failedStarts.getOrDefault(id, Map.of()).containsKey(instance)) return true;
             if (!stop.handedOut && nowMillis - stop.timeMillis > ENROLMENT_MILLIS) return true;
-            if (target == null && stop.beforeEnrolment)
-                FleetRules.afterEarlyStop(rollout.record(), instance, nowMillis)
-                        .flatMap(left -> issueWrite(rollout, instance, null, left))
+            if (stop.beforeEnrolment && (target == null || mayBeSuccessor(id, instance, target))) {
+                FleetRules.afterEarlyStop(
+                                rollout.record(), instance, target == null ? null : target.progress(), nowMillis)
+                        .flatMap(left -> issueWrite(rollout, instance, target, left))
                         .ifPresent(writes::add);
+                return false;
+            }
             if (target == null || target.progress().dropped()) return stop.handedOut;
             // A restarted process may stop again while its report is being stored. That is not the stop of the restart.
             if (target.progress().state() == InstanceState.RESTARTING && isBeingWritten(id, instance, target))
@@ -349,6 +359,13 @@ public final class Agent {
             return next.isEmpty();
         }));
         return writes;
+    }
+
+    /** A process with the same id may have voted itself. So the stop counts only once that process has said that it did not. */
+    private boolean mayBeSuccessor(RolloutId id, InstanceRef instance, Target target) {
+        if (target.progress().dropped()) return false;
+        return target.progress().state() != InstanceState.OFFERED
+                || byInstance.containsKey(new Name(id.environment(), instance));
     }
 
     private boolean isBeingWritten(RolloutId id, InstanceRef instance, Target target) {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what the behavior of an instance means for a rollout. A timer only limits waiting, and never stands for a response. An instance
@@ -252,9 +253,14 @@ public final class FleetRules {
                 record, instance, progress, enrolledLate || starting ? STOPPED_AT_START : STOPPED, nowMillis));
     }
 
-    /** Returns the progress of an instance that stopped in an orderly way before the rollout of a write could enroll it; empty if that does not matter. */
+    /**
+     * Returns the progress of an instance that stopped in an orderly way before the rollout of a write could enroll it; empty if that does not matter.
+     *
+     * @param successor the progress of a later process with the same id; null for none
+     */
     public static Optional<InstanceProgress> afterEarlyStop(
-            RolloutRecord record, InstanceRef instance, long nowMillis) {
+            RolloutRecord record, InstanceRef instance, @Nullable InstanceProgress successor, long nowMillis) {
+        if (successor != null && !successor.findAbstention().equals(Optional.of(NOT_SWITCHED))) return Optional.empty();
         if (record.phase() != Phase.DO_COMMIT
                 || !(record.plan().strategy() instanceof Strategy.Checked checked)
                 || !checked.voted().contains(instance.application())) return Optional.empty();

@@ -371,6 +371,19 @@ final class AgentTest {
                 .dropped());
     }
 
+    @Test
+    void stopBeforeTheRolloutOfAWrite_doesNotSilenceALaterProcess() {
+        agent.departed("prod", ONE, 5);
+        agent.subscribed(1, "prod", ONE);
+        record = RolloutRecord.created(
+                7, Samples.plan(new Strategy.Checked(1, 1, 1, true).afterVote(List.of("orders"))), Phase.PENDING, 6);
+        begin(InstanceState.OFFERED, Phase.DO_COMMIT);
+        due();
+        answer(1, Answer.Kind.FAILED);
+
+        assertThat(agent.writes(7)).extracting(write -> write.next().state()).containsExactly(InstanceState.FAILED);
+    }
+
     private void requestRestarts() {
         record = record.withPlan(record.plan().withRestarts(RestartPlan.DEFAULT.withScope(RestartScope.CHANGED)));
     }

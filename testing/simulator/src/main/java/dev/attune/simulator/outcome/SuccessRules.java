@@ -31,11 +31,8 @@ final class SuccessRules {
 
     void check(RecordedWrite write) {
         Set<String> applied = evidence.find(write, Kind.APPLIED);
-        // A start with the value confirms only a rollout. Without receipts, a reconnection hides the start.
         Set<String> counted = evidence.find(write, Kind.LOADED);
-        if (write.mode() != Mode.ROLLOUT)
-            counted.removeIf(each -> !conditions.earlierSdks().contains(each)
-                    || !(evidence.wasCutOff(each, write) || conditions.hasNodeFault(write)));
+        counted.removeIf(each -> !mayConfirmByStart(each, write));
         counted.addAll(applied);
         if (write.response().applied() > counted.size()) {
             writes.report(Violation.Kind.FALSE_COUNT, write, "only " + counted + " had applied it");
@@ -50,6 +47,15 @@ final class SuccessRules {
             else checkUnconfirmed(write, instances);
         }
         checkObjections(write);
+    }
+
+    /** Without receipts, a start can look like a switch. For a fatal value, only a reconnection excuses that. */
+    private boolean mayConfirmByStart(String instance, RecordedWrite write) {
+        if (write.mode() == Mode.ROLLOUT) return true;
+        return conditions.earlierSdks().contains(instance)
+                && (!RecordingApplication.isFatal(write.values())
+                        || evidence.wasCutOff(instance, write)
+                        || conditions.hasNodeFault(write));
     }
 
     /** A warning is not enough for an application whose voter has died of the value. */

@@ -67,13 +67,13 @@ final class WorkloadContext implements AutoCloseable {
         return workload;
     }
 
-    /** Returns a new client for a writer. It waits for an outcome as long as a REST writer does. */
+    /** Returns a new client for a writer. Its calls outlast the deadline of a write. */
     AttuneClient connectWriter() {
         return AttuneClient.builder()
                 .endpoints(cluster.endpoints())
                 .token(site.token())
                 .snapshotDirectory(null)
-                .callTimeout(RECOVERY)
+                .callTimeout(Duration.ofSeconds(45))
                 .build();
     }
 

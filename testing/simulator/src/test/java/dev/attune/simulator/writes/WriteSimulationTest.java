@@ -28,6 +28,16 @@ final class WriteSimulationTest {
     }
 
     @Test
+    @DisplayName("R15: deployments, scale-downs and short jobs fail no good write")
+    void goodWritesAmongDeployments_allSucceed() {
+        for (long seed = 1; seed <= 100; seed++)
+            assertThat(WriteSimulation.run(seed, WriteWorkload.DEPLOYMENTS, WriteParts.real(), null)
+                            .failure())
+                    .as("seed %d", seed)
+                    .isNull();
+    }
+
+    @Test
     @Tag("full")
     void manySeeds_haveTrueOutcomesAndReachEverySituation() throws InterruptedException {
         SeedSummary summary = new SeedSummary();

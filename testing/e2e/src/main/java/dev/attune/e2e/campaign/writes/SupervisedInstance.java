@@ -77,7 +77,9 @@ final class SupervisedInstance {
         var application = new RecordingApplication(name, name.contains("-1"), context::nowMillis, log::add);
         InstanceProcess process = new InstanceProcess(sockets, application, () -> !context.isHealing());
         SdkVersion.Client client = sdk.connect(
-                sockets.endpoints(),
+
+                // Orderly stops need no relay, which could delay a goodbye.
+                context.workload() == WriteWorkload.DEPLOYMENTS ? context.listEndpoints() : sockets.endpoints(),
                 context.token(),
                 log.environment() + "/" + name,
                 process::validate,

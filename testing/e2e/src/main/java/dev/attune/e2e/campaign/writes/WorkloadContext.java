@@ -81,6 +81,10 @@ final class WorkloadContext implements AutoCloseable {
         return site.token();
     }
 
+    List<String> listEndpoints() {
+        return cluster.endpoints();
+    }
+
     InstanceSockets openSockets() throws IOException {
         return new InstanceSockets(relays, cluster.endpoints());
     }

@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * The fallback for clients without receipts: earlier SDKs and HTTP participants. One for each subscription. Not thread-safe.
  *
  * <p>Such a client responds to {@code COMMIT} with the result of its latest update. So a node sends that directive right after the update
- * with its release. Where it cannot, as after a reconnection, this class infers the result from the status of the release's files, which the
- * client sends up to a moment later. It also turns a veto into an abstention if the client gave the same reason before the release.
+ * with its release, and this class keeps the response for the rollout that may take over. After a reconnection, it has to infer the result
+ * from the status of the release's files, which the client sends up to a moment later.
+ *
+ * <p>It also turns a veto into an abstention if the client gave the same reason before the release.
  */
 public final class LegacyAnswers {
     /** A client sends a changed status within this time. If none follows a response, the last one is current. */
@@ -36,16 +38,22 @@ public final class LegacyAnswers {
     // An instance that has reconnected can respond twice: also to the directive of its earlier connection.
     private final Map<Long, Answer> results = new LinkedHashMap<>();
 
+    // The requests that directly followed their update, by rollout, and their responses, by the id of the write.
+    private final Map<Long, DirectRequest> directRequests = new LinkedHashMap<>();
+    private final Map<Long, Answer> directResults = new LinkedHashMap<>();
+
     private final Supplier<Set<String>> vetoes;
     private final Map<Long, PriorVetoes> priorVetoes = new LinkedHashMap<>();
     private Set<String> vetoesBeforeLastUpdate = Set.of();
     private boolean updated;
 
+    private record DirectRequest(long step, long write) {}
+
     /** A directive, and the reasons that the instance had reported before it saw the directive's release. */
     private record PriorVetoes(Directive directive, Set<String> reasons) {}
 
     /** @param answer null until the instance has responded */
-    private record Question(Directive directive, ReleaseEffect effect, @Nullable Answer answer) {}
+    private record Question(Directive directive, ReleaseEffect effect, long write, @Nullable Answer answer) {}
 
     /**
      * @param status returns what the instance has last reported of its files
@@ -67,11 +75,14 @@ public final class LegacyAnswers {
      * Records a directive before it is sent.
      *
      * @param effect null unless it is a {@code COMMIT} that does not directly follow the update with its release
+     * @param write the id of the write of a {@code COMMIT}; otherwise 0
      */
-    public void asked(Directive directive, @Nullable ReleaseEffect effect) {
+    public void asked(Directive directive, @Nullable ReleaseEffect effect, long write) {
+        if (write != 0 && effect == null)
+            putBounded(directRequests, directive.rollout(), new DirectRequest(directive.step(), write));
         questions.remove(directive.rollout());
         results.remove(directive.rollout());
-        if (effect != null) putBounded(questions, directive.rollout(), new Question(directive, effect, null));
+        if (effect != null) putBounded(questions, directive.rollout(), new Question(directive, effect, write, null));
         // Only a vote precedes its release. After the update, the status may show the release's own rejection.
         Set<String> reasons = directive.kind().carriesUpdate() ? vetoes.get() : vetoesBeforeLastUpdate;
         priorVetoes.remove(directive.rollout());
@@ -97,6 +108,7 @@ public final class LegacyAnswers {
 
     /** Returns the response that counts. If that needs a newer status, returns nothing: call {@link #settle} after {@link #STATUS_MILLIS}. */
     public Optional<Answer> answered(Answer answer) {
+        keepIfDirect(answer);
         Answer known = results.get(answer.rollout());
         if (known != null && known.step() == answer.step()) return Optional.of(known);
         Question asked = questions.get(answer.rollout());
@@ -106,12 +118,23 @@ public final class LegacyAnswers {
             questions.remove(answer.rollout());
             return Optional.of(answer);
         }
-        questions.put(answer.rollout(), new Question(asked.directive, asked.effect, answer));
+        Answer direct = directResults.get(asked.write);
+        if (direct != null) return Optional.of(Answer.to(asked.directive, direct.kind(), direct.detail()));
+        questions.put(answer.rollout(), new Question(asked.directive, asked.effect, asked.write, answer));
         // A failure that the response contradicts may have been repaired since the last status.
         boolean current = isReported(asked.effect.after())
                 && (answer.kind() != Answer.Kind.APPLIED
                         || judge(asked.directive, asked.effect, answer).kind() != Answer.Kind.FAILED);
         return current ? conclude(answer.rollout(), true) : Optional.empty();
+    }
+
+    private void keepIfDirect(Answer answer) {
+        DirectRequest request = directRequests.get(answer.rollout());
+        if (request == null || request.step != answer.step()) return;
+        directRequests.remove(answer.rollout());
+        directResults.remove(request.write);
+        if (!answer.abstains() && (answer.kind() == Answer.Kind.APPLIED || answer.kind() == Answer.Kind.FAILED))
+            putBounded(directResults, request.write, answer);
     }
 
     /** Returns the responses that have waited for the status which has just arrived. */
@@ -184,6 +207,13 @@ public final class LegacyAnswers {
             if (kept.isPresent())
                 return Answer.to(directive, Answer.Kind.FAILED, kept.get().reason());
         }
+        for (FileState each : status.get())
+            if (!each.applied()
+                    && !effect.affects(each.file())
+                    && effect.withPlaceholders().contains(each.file()))
+                return Answer.abstain(
+                        directive,
+                        "it rejects " + each.file() + " or another change that came with it: " + each.reason());
         // A deleted file leaves no status, so only that of another file can outweigh the response.
         if (effect.after().files().isEmpty() && !effect.isEmpty()) return said;
         return Answer.to(directive, Answer.Kind.APPLIED, Answer.describeInactive(changed));

@@ -3,6 +3,7 @@ package dev.attune.rollout.write;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the releases of one write or rollout change for an instance.
@@ -11,10 +12,12 @@ import java.util.Optional;
  * @param after the affected files as they are now, and the deleted ones
  * @param voted whether the releases have passed a vote
  * @param merged whether a change of other keys is in progress in the same file, or was merged into these releases
+ * @param withPlaceholders the instance's files that may use these values through a placeholder
  */
-public record ReleaseEffect(ConfigUpdate before, ConfigUpdate after, boolean voted, boolean merged) {
+public record ReleaseEffect(
+        ConfigUpdate before, ConfigUpdate after, boolean voted, boolean merged, Set<String> withPlaceholders) {
     public ReleaseEffect(ConfigUpdate before, ConfigUpdate after, boolean voted) {
-        this(before, after, voted, false);
+        this(before, after, voted, false, Set.of());
     }
 
     public boolean isEmpty() {

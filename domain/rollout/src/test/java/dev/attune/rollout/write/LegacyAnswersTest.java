@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The release in question changes the key {@code size}, and the instance has got another update since. */
 final class LegacyAnswersTest {
     private static final String FILE = "app.properties";
+    private static final long WRITE = 99;
     private static final Directive COMMIT = new Directive(Directive.Kind.COMMIT, 7, 2, 10);
     private static final Answer APPLIED = Answer.to(COMMIT, Answer.Kind.APPLIED, "");
     private static final Answer FAILED = Answer.to(COMMIT, Answer.Kind.FAILED, "size: broken");
@@ -34,7 +35,7 @@ final class LegacyAnswersTest {
 
     @Test
     void directiveRightAfterItsUpdate_needsNoStatus() {
-        evidence.asked(COMMIT, null);
+        evidence.asked(COMMIT, null, WRITE);
         assertThat(evidence.answered(FAILED)).contains(FAILED);
     }
 
@@ -92,7 +93,7 @@ final class LegacyAnswersTest {
 
     @Test
     void heldBackKeyOfAFileWithImports_doesNotOverturnAVote() {
-        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, 2), createUpdate(2, 2), true));
+        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, 2), createUpdate(2, 2), true), WRITE);
         assertThat(evidence.answered(FAILED)).isEmpty();
         report(2, List.of(), List.of(new KeyStatus("size", KeyStatus.Effect.FAILED, KeyStatus.HELD_BACK + "invalid")));
         assertThat(evidence.reported().get(0).findAbstention().orElseThrow()).startsWith("it rejects ");
@@ -101,7 +102,10 @@ final class LegacyAnswersTest {
     @ParameterizedTest
     @CsvSource({"2, false, true, true", "2, false, false, false", "1, false, true, false", "1, true, true, true"})
     void vetoOfAFileWithOtherChanges_doesNotOverturnAVote(int layers, boolean merged, boolean voted, boolean abstains) {
-        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), voted, merged));
+        evidence.asked(
+                COMMIT,
+                new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), voted, merged, Set.of()),
+                WRITE);
         assertThat(evidence.answered(FAILED)).isEmpty();
         status.put(FILE, new FileState(FILE, 2, false, "invalid", KeyReport.EMPTY));
         Answer counted = evidence.reported().get(0);
@@ -131,7 +135,8 @@ final class LegacyAnswersTest {
     void failedDeletion_isAFailure() {
         evidence.asked(
                 COMMIT,
-                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false));
+                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false),
+                WRITE);
         assertThat(evidence.answered(APPLIED)).isEmpty();
         status.put(FILE, new FileState(FILE, 1, false, FAILED.reason(), KeyReport.EMPTY));
         assertThat(evidence.reported()).containsExactly(FAILED);
@@ -145,7 +150,8 @@ final class LegacyAnswersTest {
 
         evidence.asked(
                 COMMIT,
-                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false));
+                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false),
+                WRITE);
         assertThat(evidence.answered(FAILED)).isEmpty();
         assertThat(evidence.settle(7)).contains(FAILED);
     }
@@ -178,14 +184,38 @@ final class LegacyAnswersTest {
         assertThat(reject(Directive.Kind.COMMIT, "no number").kind()).isEqualTo(Answer.Kind.REJECTED);
     }
 
+    @Test
+    void responseToAWrite_alsoCountsForTheRolloutThatTakesOver() {
+        Directive first = new Directive(Directive.Kind.COMMIT, Directive.FIRST_WRITE, 2, 9);
+        evidence.asked(first, null, WRITE);
+        ask(1);
+        report(2, List.of(), List.of());
+
+        assertThat(evidence.answered(Answer.to(first, Answer.Kind.FAILED, FAILED.detail())))
+                .isPresent();
+        assertThat(evidence.answered(APPLIED)).contains(FAILED);
+    }
+
+    @Test
+    void failureOfAFileWithPlaceholders_leavesTheWriteUnconfirmed() {
+        evidence.asked(
+                COMMIT,
+                new ReleaseEffect(createUpdate(1, 1), createUpdate(2, 1), true, false, Set.of("db.yaml")),
+                WRITE);
+        report(2, List.of(), List.of());
+        status.put("db.yaml", new FileState("db.yaml", 1, false, "no host", KeyReport.EMPTY));
+
+        assertThat(evidence.answered(APPLIED).orElseThrow().abstains()).isTrue();
+    }
+
     private Answer reject(Directive.Kind kind, String reason) {
         Directive directive = new Directive(kind, 7, 2, 10);
-        evidence.asked(directive, null);
+        evidence.asked(directive, null, WRITE);
         return evidence.excuse(Answer.to(directive, Answer.Kind.REJECTED, reason));
     }
 
     private void ask(int layers) {
-        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), false));
+        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), false), WRITE);
     }
 
     private void report(long release, List<KeyStatus> failed, List<KeyStatus> earlier) {

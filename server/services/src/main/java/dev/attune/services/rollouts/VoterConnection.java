@@ -74,7 +74,7 @@ public final class VoterConnection {
     private synchronized void beforeSending(SubscriptionMessage message) {
         if (message instanceof SharedUpdate) legacy.beforeUpdate();
         else if (message instanceof SubscriptionMessage.Directed directed)
-            legacy.asked(directed.directive(), directed.effect());
+            legacy.asked(directed.directive(), directed.effect(), directed.write());
     }
 
     private boolean forward(Answer answer) {

@@ -224,7 +224,7 @@ final class ApplicationFollower {
             due.unsupported().run();
             return true;
         }
-        return subscriber.send(new SubscriptionMessage.Directed(due.directive(), update.get(), null));
+        return subscriber.send(new SubscriptionMessage.Directed(due.directive(), update.get()));
     }
 
     void withdraw(Subscriber subscriber, long number) {

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -399,6 +400,14 @@ final class ApplicationState {
             if (!entry.mayBeMissing()) return false;
         }
         return false;
+    }
+
+    /** Returns the view's files whose values may depend on other files. */
+    Set<String> listWithPlaceholders(ViewKey view, CanarySelection selection) {
+        return names.stream()
+                .filter(view::sees)
+                .filter(contents(view, selection)::refers)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the current content of each file for the view. */

@@ -32,9 +32,16 @@ public sealed interface SubscriptionMessage
      *
      * @param update the proposed update for {@code PREPARE} and {@code DRY_RUN}; otherwise null
      * @param effect see {@link dev.attune.rollout.write.LegacyAnswers#asked}
+     * @param write for a {@code COMMIT} to a client without receipts, the id of its write; otherwise 0
      */
-    record Directed(Directive directive, @Nullable SharedUpdate update, @Nullable ReleaseEffect effect)
-            implements SubscriptionMessage {}
+    record Directed(Directive directive, @Nullable SharedUpdate update, @Nullable ReleaseEffect effect, long write)
+            implements SubscriptionMessage {
+
+        /** Creates a directive whose response needs no interpretation. */
+        Directed(Directive directive, @Nullable SharedUpdate update) {
+            this(directive, update, null, 0);
+        }
+    }
 
     /** The subscription is over and delivers nothing more; subscribing again may help if the code says so. */
     record Ended(ErrorCode code, String message) implements SubscriptionMessage {}

@@ -93,18 +93,20 @@ final class View {
         long lock = directive.rollout();
         if (directive.kind().carriesUpdate()) {
             Switch next = new Switch(state.selection(member.instance), state.selectionAfter(member.instance, lock));
-            return member.send(new SubscriptionMessage.Directed(directive, build(state, next), null));
+            return member.send(new SubscriptionMessage.Directed(directive, build(state, next)));
         }
         if (due.unaffected() != null && findEffect(state, member, due).isEmpty()) return member.skip(due);
         Optional<Directive.Subject> subject = findSubject(state, member, due);
         if (subject.isPresent())
-            return member.send(new SubscriptionMessage.Directed(directive.about(subject.get()), null, null));
+            return member.send(new SubscriptionMessage.Directed(directive.about(subject.get()), null));
         if (due.unaffected() != null && member.startRevision >= state.findSwitchRevision(lock)) return member.skip(due);
-        boolean ambiguous = directive.kind() == Directive.Kind.COMMIT
-                && member.lastLock != lock
-                && state.findSwitchRevision(lock) > 0;
-        return member.send(
-                new SubscriptionMessage.Directed(directive, null, ambiguous ? findEffect(state, member, due) : null));
+        if (directive.kind() != Directive.Kind.COMMIT || state.findSwitchRevision(lock) == 0)
+            return member.send(new SubscriptionMessage.Directed(directive, null));
+        return member.send(new SubscriptionMessage.Directed(
+                directive,
+                null,
+                member.lastLock == lock ? null : findEffect(state, member, due),
+                findUndecided(state, member).findId(lock).orElse(0L)));
     }
 
     /** Returns the write whose receipt a directive requests; empty if it requests none, or if the member can have none. */
@@ -139,7 +141,8 @@ final class View {
                 build(state, new Switch(now, before)).update(),
                 build(state, new Switch(before, now)).update(),
                 due.followsVote(),
-                state.sharesFile(lock));
+                state.sharesFile(lock),
+                member.receipts ? Set.of() : state.listWithPlaceholders(key, now));
     }
 
     /** Returns the update from one selection to another. It has no files if nothing would change. */

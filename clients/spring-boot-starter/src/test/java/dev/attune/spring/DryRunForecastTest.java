@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +123,8 @@ final class DryRunForecastTest {
     }
 
     static class EndlessCheck implements ComponentAdapter {
+        final CountDownLatch started = new CountDownLatch(1);
+
         @Override
         public String name() {
             return "endless";
@@ -139,6 +142,7 @@ final class DryRunForecastTest {
 
         @Override
         public void validate(PropertyChange change) {
+            started.countDown();
             await().forever()
                     .pollInSameThread()
                     .until(() -> !change.binder().bind("endless", Boolean.class).get());
@@ -323,6 +327,19 @@ final class DryRunForecastTest {
 
             Started.release(server, context, "discount: 2");
             assertThat(context.getBean(Checkout.class).discount).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void slowDryRun_yieldsToARealUpdate() throws Exception {
+        try (ConfigurableApplicationContext context = run("yields", "discount: 1")) {
+            var dryRun = CompletableFuture.supplyAsync(() -> vote("yields", "endless: true"));
+            context.getBean(EndlessCheck.class).started.await();
+
+            Started.release(server, context, "discount: 2");
+
+            assertThat(dryRun.get().summary()).contains("not checked", "a real change was waiting");
+            assertThat(describe(dryRun.get())).isEmpty();
         }
     }
 }

@@ -159,6 +159,11 @@ public final class Config implements AutoCloseable {
         return feed.isRestartPlanned();
     }
 
+    /** Returns, during a dry run, whether a slow check should stop because a real change is waiting. The SDK then discards its result. */
+    public boolean isDryRunCancelled() {
+        return feed.isDryRunCancelled();
+    }
+
     /**
      * Records in the offline cache that the application is starting with the current releases. If the process ends before
      * {@link #markStarted}, even by being killed, a later start without a node gets the releases of the last successful start.

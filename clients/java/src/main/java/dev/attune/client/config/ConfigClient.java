@@ -25,6 +25,7 @@ public final class ConfigClient {
     private static final System.Logger LOG = System.getLogger(ConfigClient.class.getName());
 
     private final AtomicBoolean warnedOfCache = new AtomicBoolean();
+    private final DryRunLimiter dryRuns = new DryRunLimiter(System::nanoTime);
     private final Session session;
     private final Host host;
     private final Duration patience;
@@ -123,7 +124,7 @@ public final class ConfigClient {
                 instance,
                 List.copyOf(files),
                 new ConfigFeed.Resources(
-                        host.listeners(), host.disk(), clock, writable, host.layers(), host.signalInterval()),
+                        host.listeners(), host.disk(), clock, writable, host.layers(), host.signalInterval(), dryRuns),
                 role);
         if (participant != null) {
             feed.reporter().usage().recordUntrackedAccess();

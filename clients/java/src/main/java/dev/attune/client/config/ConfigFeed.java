@@ -91,7 +91,8 @@ final class ConfigFeed extends Stream {
             Clock clock,
             @Nullable SnapshotStore store,
             Layers layers,
-            Duration signalInterval) {}
+            Duration signalInterval,
+            DryRunLimiter dryRuns) {}
 
     ConfigFeed(Session session, InstanceSpec instance, List<String> files, Resources resources, SubscriptionRole role) {
         this.role = role;
@@ -111,6 +112,7 @@ final class ConfigFeed extends Stream {
         this.rollouts = new RolloutPart(
                 voting,
                 restarts,
+                resources.dryRuns(),
                 new RolloutPart.Subscription(
                         this::current,
                         this::findRejected,
@@ -339,7 +341,7 @@ final class ConfigFeed extends Stream {
         superseded.set(!bringsWrite);
         AtomicBoolean outdated = new AtomicBoolean();
         superseded = outdated;
-        decisions.execute(() -> {
+        enqueue(true, () -> {
             try {
                 if (partial) resetRevisions();
                 if (check && !bringsWrite && outdated.get() && maySkip(next)) {
@@ -421,7 +423,8 @@ final class ConfigFeed extends Stream {
         // If an update overtook the vote, the validators would see a proposal that reverses that update.
         boolean holdsUpdates = trial != null && (!voting.isEmpty() || rejected != null);
         if (holdsUpdates) undecided.incrementAndGet();
-        decisions.execute(() -> {
+        Directive.Kind kind = frame.directive().kind();
+        enqueue(kind != Directive.Kind.DRY_RUN && kind != Directive.Kind.ABORT, () -> {
             try {
                 if (!closed) rollouts.directed(frame.directive(), wouldCome);
             } finally {
@@ -429,6 +432,14 @@ final class ConfigFeed extends Stream {
                 decoder.processed(bytes);
             }
         });
+    }
+
+    private void enqueue(boolean urgent, Runnable decision) {
+        decisions.execute(urgent ? resources.dryRuns().prioritize(decision) : decision);
+    }
+
+    boolean isDryRunCancelled() {
+        return resources.dryRuns().shouldStop();
     }
 
     private @Nullable Notification decide(ConfigSnapshot next) {

@@ -30,6 +30,7 @@ final class RolloutPart {
     private final Voting voting;
     private final Subscription subscription;
     private final RestartPart restarts;
+    private final DryRunLimiter dryRuns;
     // The proposed state of each vote that is queued for the listener thread.
     private final Map<Long, ConfigSnapshot> queuedVotes = new ConcurrentHashMap<>();
     private volatile boolean votingOnRestart;
@@ -52,7 +53,8 @@ final class RolloutPart {
             Executor disk,
             @Nullable SnapshotStore store) {}
 
-    RolloutPart(Voting voting, RestartPart restarts, Subscription subscription) {
+    RolloutPart(Voting voting, RestartPart restarts, DryRunLimiter dryRuns, Subscription subscription) {
+        this.dryRuns = dryRuns;
         this.restarts = restarts;
         if (restarts.stopsProcess()) core.starting();
         this.voting = voting;
@@ -215,15 +217,23 @@ final class RolloutPart {
     }
 
     private void voteOnDryRun(Act.Ask<ConfigSnapshot> ask) {
-        DryRunCheck check =
-                voting.startDryRun(new ConfigChange(subscription.current().get(), ask.trial()));
-        Answer answer;
+        Answer cancelled =
+                Answer.abstain(ask.directive(), "it cancelled the dry run because a real change was waiting");
+        Answer answer = cancelled;
+        dryRuns.start();
         try {
-            answer = check.respond(
-                    ask.directive(), judge(ask.trial(), check::validate).reason());
+            if (!dryRuns.shouldStop()) {
+                DryRunCheck check = voting.startDryRun(
+                        new ConfigChange(subscription.current().get(), ask.trial()));
+                String rejection = judge(ask.trial(), check::validate).reason();
+                if (!dryRuns.shouldStop()) answer = check.respond(ask.directive(), rejection);
+            }
         } catch (RuntimeException | LinkageError e) {
-            LOG.log(System.Logger.Level.WARNING, "a configuration participant failed in a dry run", e);
+            if (!dryRuns.shouldStop())
+                LOG.log(System.Logger.Level.WARNING, "a configuration participant failed in a dry run", e);
             answer = Answer.abstain(ask.directive(), "its check failed, and its log has the cause");
+        } finally {
+            if (!dryRuns.finish()) answer = cancelled;
         }
         synchronized (this) {
             if (answer.kind() == Answer.Kind.REJECTED) answer = core.reject(ask.directive(), answer.detail());

@@ -23,6 +23,9 @@ public interface PropertyChange {
         return false;
     }
 
+    /** Throws if this is a dry run that was cancelled. Call it between the steps of a slow check; the {@link #binder} does so itself. */
+    default void stopIfCancelled() {}
+
     /** Returns a binder for the new values of all property sources. */
     Binder binder();
 

@@ -44,6 +44,11 @@ final class AdapterChange implements PropertyChange {
     }
 
     @Override
+    public void stopIfCancelled() {
+        diff.newValues().stopIfCancelled();
+    }
+
+    @Override
     public Binder binder() {
         return diff.newValues().binder();
     }

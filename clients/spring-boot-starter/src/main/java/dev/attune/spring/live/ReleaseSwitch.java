@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -228,6 +229,7 @@ public final class ReleaseSwitch
         @Override
         public Map<String, String> findUncheckableKeys(ConfigChange change) {
             synchronized (lock) {
+                stopIfDryRunCancelled();
                 ConfigChange effective = new ConfigChange(applied, findTarget(change));
                 DryRunScreen screen = new DryRunScreen(connection, environment, application, effective);
                 if (screen.isTooLarge()) return Map.of();
@@ -238,6 +240,7 @@ public final class ReleaseSwitch
                     found.put(key, "a dry run resolves no new placeholder" + (hint.isEmpty() ? "" : "; " + hint));
                 }
                 if (!found.isEmpty()) return found;
+                stopIfDryRunCancelled();
                 PropertyDiff diff = new PropertyDiff(connection, environment, application, effective);
                 Set<ConfigurationPropertyName> inputs =
                         connection.inspect(application, effective.after(), () -> steps.stream()
@@ -281,7 +284,12 @@ public final class ReleaseSwitch
         }
 
         private boolean isDryRunLate() {
-            return System.nanoTime() - dryRunStartNanos > DRY_RUN_TIMEOUT.toNanos();
+            return System.nanoTime() - dryRunStartNanos > DRY_RUN_TIMEOUT.toNanos()
+                    || connection.config(application).isDryRunCancelled();
+        }
+
+        private void stopIfDryRunCancelled() {
+            if (connection.config(application).isDryRunCancelled()) throw new CancellationException();
         }
 
         private ReleaseAttempt forecastSteps(PropertyDiff diff) {
@@ -304,6 +312,7 @@ public final class ReleaseSwitch
             if (screen.isTooLarge() || !findUncheckableKeys(change).isEmpty()) return Optional.empty();
             return Optional.of(proposed -> {
                 synchronized (lock) {
+                    stopIfDryRunCancelled();
                     dryRunStartNanos = System.nanoTime();
                     // The forecast reports a cancelled check.
                     return validate(findTarget(proposed), true)

@@ -41,6 +41,7 @@ public final class PropertyView {
 
     private final List<ConfigurationPropertySource> sources = new ArrayList<>();
     private PlaceholdersResolver placeholders;
+    private BooleanSupplier cancelled = () -> false;
     private final Map<String, ResolvedText> resolvedTexts = new HashMap<>();
     private final Map<String, Optional<Winner>> winners = new HashMap<>();
 
@@ -77,13 +78,19 @@ public final class PropertyView {
         return new PropertyView(environment, UnaryOperator.identity());
     }
 
-    /** Makes the binders of this view fail at their next value once {@code cancelled} is true. */
+    /** Makes the lookups and binders of this view fail at their next value once {@code cancelled} is true. */
     public void cancelWhen(BooleanSupplier cancelled) {
+        this.cancelled = cancelled;
         PlaceholdersResolver resolver = placeholders;
         placeholders = value -> {
-            if (cancelled.getAsBoolean()) throw new CancellationException("binding was cancelled");
+            stopIfCancelled();
             return resolver.resolvePlaceholders(value);
         };
+    }
+
+    /** Throws if the condition of {@link #cancelWhen} is true. */
+    public void stopIfCancelled() {
+        if (cancelled.getAsBoolean()) throw new CancellationException("binding was cancelled");
     }
 
     /** Returns a binder with Spring Boot's default converters. */
@@ -114,6 +121,7 @@ public final class PropertyView {
 
     /** Returns the source that binding takes the key from, or null. A list comes whole from one source. */
     public @Nullable Winner findWinner(String key) {
+        stopIfCancelled();
         Matcher element = LIST_ELEMENT.matcher(key);
         return winners.computeIfAbsent(
                         key, each -> Optional.ofNullable(findWinner(key, element.matches() ? element.group(1) : null)))

@@ -104,7 +104,7 @@ public final class GatewayAdapter implements ComponentAdapter, ApplicationListen
         if (!changesRoutes(change)) return;
         String prefix = findPrefix().orElseThrow();
         new RouteChecker(findFactories(), RoutePart.listAll(prefix, properties()))
-                .check(prefix, bind(change.binder(), BindHandler.DEFAULT), change.isDryRun());
+                .check(prefix, bind(change.binder(), BindHandler.DEFAULT), change);
     }
 
     @Override
@@ -118,6 +118,7 @@ public final class GatewayAdapter implements ComponentAdapter, ApplicationListen
             Object bound = bind(change.binder(), trace);
             RouteChecker checker = new RouteChecker(factories, RoutePart.listAll(prefix, properties()));
             for (RoutePart part : RoutePart.listAll(prefix, bound)) {
+                change.stopIfCancelled();
                 checker.findSideEffect(part.definition())
                         .ifPresent(reason -> change.reportUnchecked(part.key(), reason));
                 ignored.checkArguments(part);

@@ -1,5 +1,6 @@
 package dev.attune.spring.adapter.gateway;
 
+import dev.attune.spring.adapter.PropertyChange;
 import dev.attune.spring.adapter.gateway.RoutePart.Definition;
 import dev.attune.spring.adapter.support.LibraryCalls;
 import dev.attune.spring.bind.BindFailureFormatter;
@@ -38,12 +39,17 @@ final class RouteChecker {
     }
 
     /** Throws an exception that names the route if a definition in {@code GatewayProperties} is invalid. */
-    void check(String prefix, Object properties, boolean dryRun) {
-        for (Object route : (List<?>) LibraryCalls.get(properties, "getRoutes")) checkRoute(route);
-        for (RoutePart part : RoutePart.listAll(prefix, properties))
+    void check(String prefix, Object properties, PropertyChange change) {
+        for (Object route : (List<?>) LibraryCalls.get(properties, "getRoutes")) {
+            change.stopIfCancelled();
+            checkRoute(route);
+        }
+        for (RoutePart part : RoutePart.listAll(prefix, properties)) {
+            change.stopIfCancelled();
             if (!active.contains(part.definition())
-                    && (!dryRun || findSideEffect(part.definition()).isEmpty()))
+                    && (!change.isDryRun() || findSideEffect(part.definition()).isEmpty()))
                 checkPart(part.owner(), part.definition());
+        }
     }
 
     private void checkRoute(Object route) {

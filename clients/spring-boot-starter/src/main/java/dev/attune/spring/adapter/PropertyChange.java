@@ -39,6 +39,9 @@ public interface PropertyChange {
     /** Reports that the changed keys at or below {@code prefix} need a restart, although the adapter handles them. */
     void requireRestart(String prefix, String reason);
 
+    /** Reports that the adapter cannot tell whether the component uses the changed keys at or below {@code prefix}. */
+    default void reportUnknown(String prefix, String reason) {}
+
     /** Reports that the component ignores the changed keys at or below {@code prefix}. The hint may be empty. */
     default void reportUnread(String prefix, String hint) {}
 

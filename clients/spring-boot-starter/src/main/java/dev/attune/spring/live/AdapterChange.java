@@ -20,6 +20,7 @@ final class AdapterChange implements PropertyChange {
     private final boolean dryRun;
     private final Map<ConfigurationPropertyName, String> restartReasons = new HashMap<>();
     private final Map<ConfigurationPropertyName, String> unreadHints = new HashMap<>();
+    private final Map<ConfigurationPropertyName, String> unknownReasons = new HashMap<>();
     private final Map<ConfigurationPropertyName, String> skippedChecks = new HashMap<>();
 
     AdapterChange(PropertyDiff diff, Environment environment, boolean dryRun) {
@@ -64,6 +65,11 @@ final class AdapterChange implements PropertyChange {
     }
 
     @Override
+    public void reportUnknown(String prefix, String reason) {
+        unknownReasons.put(PropertyDiff.nameOf(prefix), reason);
+    }
+
+    @Override
     public void reportUnread(String prefix, String hint) {
         unreadHints.put(PropertyDiff.nameOf(prefix), hint);
     }
@@ -79,6 +85,7 @@ final class AdapterChange implements PropertyChange {
                 .map(hint -> new Finding("", Effect.NOT_READ, hint))
                 .or(() -> find(restartReasons, key)
                         .map(reason -> new Finding("", Effect.RESTART_REQUIRED, component + ": " + reason)))
+                .or(() -> find(unknownReasons, key).map(reason -> new Finding("", Effect.UNKNOWN, reason)))
                 .orElse(new Finding("", Effect.LIVE, component));
     }
 

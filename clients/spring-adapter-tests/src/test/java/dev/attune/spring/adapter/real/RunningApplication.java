@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -226,5 +227,9 @@ final class RunningApplication implements AutoCloseable {
     public void close() throws IOException {
         context.close();
         server.close();
+    }
+
+    DefaultListableBeanFactory beanFactory() {
+        return (DefaultListableBeanFactory) context.getBeanFactory();
     }
 }

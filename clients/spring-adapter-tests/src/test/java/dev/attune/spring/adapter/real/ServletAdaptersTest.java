@@ -553,4 +553,20 @@ class ServletAdaptersTest {
                     .isEqualTo(attempts);
         }
     }
+
+    static class StubCircuitBreakerFactory {}
+
+    @Test
+    void defaultThatACircuitBreakerFactoryMayReplace_isNotLive() {
+        String line = "resilience4j.timelimiter.configs.default.timeout-duration=500ms";
+        var beans = app.beanFactory();
+        beans.registerSingleton("breakers", new StubCircuitBreakerFactory());
+        beans.registerDependentBean("timeLimiterRegistry", "breakers");
+        try {
+            assertThat(app.dryRun(line)).contains("timeout-duration unknown");
+        } finally {
+            beans.destroySingleton("breakers");
+        }
+        assertThat(app.dryRun(line)).contains("timeout-duration live");
+    }
 }

@@ -169,6 +169,9 @@ final class ManagedRegistry<E, C> {
     }
 
     void forecast(PropertyChange change) {
+        if (isUsedByCircuitBreakerFactory())
+            change.reportUnknown(
+                    String.join(".", prefix, CONFIGS, DEFAULT), "Spring Cloud CircuitBreaker may use its own default");
         if (changesClass(change)) change.reportUnchecked(prefix, "a dry run instantiates no new class");
         for (ConfigurationPropertyName key : change.changedKeys())
             if (handles(key) && STARTUP_PROPERTIES.contains(propertyOf(key)))
@@ -267,6 +270,14 @@ final class ManagedRegistry<E, C> {
         return Arrays.stream(factory.getDependentBeans(registryBean))
                 .filter(bean -> !isLibrary(factory, bean) && !isSpringCloud(bean) && !isDefinedByLibrary(bean))
                 .toList();
+    }
+
+    /** Spring Cloud's factory prefers the default from {@code configureDefault}. Without one, it caches the registry's default for each id. */
+    private boolean isUsedByCircuitBreakerFactory() {
+        return Arrays.stream(factory.getDependentBeans(registryBean))
+                .map(factory::getSingleton)
+                .anyMatch(bean ->
+                        bean != null && ClassUtils.getUserClass(bean).getName().endsWith("CircuitBreakerFactory"));
     }
 
     private boolean isSpringCloud(String bean) {

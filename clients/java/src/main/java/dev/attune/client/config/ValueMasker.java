@@ -23,6 +23,14 @@ final class ValueMasker {
     private static final int CHANGED_LENGTH_MIN = 4;
     private static final int OTHER_LENGTH_MIN = 8;
     private static final int MESSAGE_LENGTH_MAX = 4_000;
+    // These statuses quote no value. Their wording is public, so a mask in one would reveal the secret that it
+    // replaces.
+    private static final Set<String> FIXED_MESSAGES = Set.of(
+            "a dry run evaluates no expression",
+            "a dry run resolves no new placeholder",
+            "adapter gateway",
+            "read at startup",
+            "the gateway expects a number of milliseconds");
     private static final Pattern WORD = Pattern.compile("[^\\s\"'`;,=:()\\[\\]{}<>]{6,}");
 
     private final Set<String> values =
@@ -72,6 +80,7 @@ final class ValueMasker {
 
     /** Masks the values, and the longer words that occur in a file that has secrets but no keys. */
     String mask(String message) {
+        if (FIXED_MESSAGES.contains(message)) return message;
         // The statuses of many keys have the same detail.
         return results.computeIfAbsent(message, this::replaceValues);
     }

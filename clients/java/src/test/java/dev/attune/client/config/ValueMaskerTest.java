@@ -37,6 +37,14 @@ final class ValueMaskerTest {
                 .isEqualTo("bad key ***");
     }
 
+    @Test
+    void fixedHint_doesNotRevealASecretThatIsPartOfIt() {
+        String hint = "the gateway expects a number of milliseconds";
+
+        assertThat(reject("second", change -> Optional.of(hint))).isEqualTo(hint);
+        assertThat(reject("second", change -> Optional.of(hint + ": xsecondx"))).doesNotContain("second");
+    }
+
     private static String reject(String secret, ConfigGuard validator) {
         Bytes text = Bytes.utf8("size=50000\npin=" + ENCRYPTED);
         var layer = new FileLayer(

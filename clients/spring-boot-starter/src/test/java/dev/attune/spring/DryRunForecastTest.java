@@ -342,4 +342,13 @@ final class DryRunForecastTest {
             assertThat(describe(dryRun.get())).isEmpty();
         }
     }
+
+    @Test
+    void keyThatOnlyANewPlaceholderReads_getsNoWarning() throws Exception {
+        try (ConfigurableApplicationContext context = run("referenced", "greeting: hi")) {
+            assertThat(describe(vote("referenced", "{zone: z1, zo: z2, greeting: '${zone}'}")))
+                    .contains("zone unknown", "zo not_read! ");
+            assertThat(context.getBean(Checkout.class).greeting).isEqualTo("hi");
+        }
+    }
 }

@@ -3,6 +3,7 @@ package dev.attune.client.config;
 import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.ChangeForecast.Entry;
 import dev.attune.model.config.ChangeForecast.Warning;
+import dev.attune.model.config.FileContent;
 import dev.attune.model.config.KeyAliases;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
@@ -16,11 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /** One dry run on an instance: it validates the keys that are safe to check, and forecasts their effect. Not thread-safe. */
 final class DryRunCheck {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
+
     private final Voting voting;
     private final KeyUsage usage;
     private final List<ConfigGuard> pureGuards;
@@ -29,6 +33,7 @@ final class DryRunCheck {
     // These describe the last validation.
     private final Map<String, String> unchecked = new TreeMap<>();
     private final List<ConfigParticipant> voters = new ArrayList<>();
+    private ConfigChange proposed;
     private ConfigChange checked;
     private int suggestions;
     private final boolean tooLarge;
@@ -43,6 +48,7 @@ final class DryRunCheck {
         this.usage = usage;
         this.pureGuards = List.copyOf(pureGuards);
         this.participants = participants;
+        this.proposed = change;
         this.checked = change;
         this.tooLarge = change.changedFiles().stream()
                         .flatMap(file -> change.changedKeys(file).stream())
@@ -71,6 +77,7 @@ final class DryRunCheck {
     }
 
     private void excludeUnsafeKeys(ConfigChange change) {
+        proposed = change;
         checked = change;
         unchecked.clear();
         // The reason for a rejection could quote the environment variable that a placeholder names.
@@ -147,6 +154,7 @@ final class DryRunCheck {
             for (String key : checked.changedKeys(file))
                 if (!KeyAliases.isAliasOfAny(key, reported))
                     entries.computeIfAbsent(key, same -> infer(file, key, placeholders));
+        if (!unchecked.isEmpty()) clearWarningsOfReferencedKeys(entries);
         unchecked.forEach((key, cause) ->
                 entries.put(key, new Entry(new KeyStatus(key, Effect.UNKNOWN, cause), Warning.UNCHECKED)));
         ValueMasker masker = new ValueMasker(checked);
@@ -155,6 +163,26 @@ final class DryRunCheck {
                         key, each.status().effect(), masker.mask(each.status().detail())),
                 each.warning()));
         return ChangeForecast.of(entries.values());
+    }
+
+    /** A key only appears to be unread if the dry run has left out the placeholder that refers to it. */
+    private void clearWarningsOfReferencedKeys(Map<String, Entry> entries) {
+        Set<String> referenced = listReferences(proposed.after());
+        referenced.removeAll(listReferences(proposed.before()));
+        entries.replaceAll((key, each) -> each.warning() == Warning.NOT_READ && referenced.contains(key)
+                ? new Entry(new KeyStatus(key, Effect.UNKNOWN, "a new placeholder refers to it"), Warning.NONE)
+                : each);
+    }
+
+    private Set<String> listReferences(ConfigSnapshot snapshot) {
+        Set<String> names = new TreeSet<>();
+        for (String name : proposed.changedFiles()) {
+            FileContent file = snapshot.findUnresolved(name);
+            // Only the content has the values of profile documents.
+            if (file != null)
+                PLACEHOLDER.matcher(file.text().toUtf8()).results().forEach(each -> names.add(each.group(1)));
+        }
+        return names;
     }
 
     private Entry infer(String file, String key, String placeholders) {

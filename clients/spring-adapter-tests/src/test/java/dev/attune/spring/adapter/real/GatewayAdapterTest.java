@@ -154,6 +154,8 @@ class GatewayAdapterTest {
         "filters[0]=StripPrefx=1, StripPrefx",
         "filters[0]=SetStatus=NO_SUCH_STATUS, NO_SUCH_STATUS",
         "predicates[0]=, predicates",
+        "'filters[0]=RewritePath=/(?<rest>.*),/${other}', No group",
+        "'filters[0]=RewritePath=/(.*),/$2', No group",
         "uri=orders, scheme",
         "uri=, uri"
     })
@@ -271,5 +273,15 @@ class GatewayAdapterTest {
         assertThat(browser.get("/orders/1").statusCode()).isEqualTo(403);
         app.releaseLive(origins + "*");
         assertThat(browser.get("/orders/1").statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void corsCredentialsForEveryOrigin_areRejected() {
+        String cors = PREFIX + "globalcors.cors-configurations.[/account/**].";
+        String credentials = cors + "allow-credentials=true";
+
+        assertThat(app.dryRun(credentials, cors + "allowed-origins=*")).contains("rejected", "allow-credentials");
+        assertThat(app.dryRun(credentials, cors + "allowed-origins=https://shop.example"))
+                .contains("accepted");
     }
 }

@@ -5,6 +5,7 @@ import dev.attune.spring.adapter.PropertyChange;
 import dev.attune.spring.adapter.UndoLog;
 import dev.attune.spring.adapter.support.LibraryCalls;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,8 +102,9 @@ public final class GatewayAdapter implements ComponentAdapter, ApplicationListen
 
     @Override
     public void validate(PropertyChange change) {
-        if (!changesRoutes(change)) return;
         String prefix = findPrefix().orElseThrow();
+        if (change.hasChanged(prefix + CORS) && context.containsBean(CORS_LISTENER_BEAN)) validateCors(change, prefix);
+        if (!changesRoutes(change)) return;
         new RouteChecker(findFactories(), RoutePart.listAll(prefix, properties()))
                 .check(prefix, bind(change.binder(), BindHandler.DEFAULT), change);
     }
@@ -129,9 +131,32 @@ public final class GatewayAdapter implements ComponentAdapter, ApplicationListen
         change.changedKeys().stream().filter(this::handles).forEach(key -> ignored.checkKey(key, trace));
     }
 
+    private Class<?> findCorsType() {
+        return ClassUtils.resolveClassName(PACKAGE + "config.GlobalCorsProperties", context.getClassLoader());
+    }
+
+    private void validateCors(PropertyChange change, String prefix) {
+        List<String> active = listInvalidCorsPaths(context.getBean(findCorsType()));
+        for (String path : listInvalidCorsPaths(change.binder().bindOrCreate(prefix + ".globalcors", findCorsType())))
+            if (!active.contains(path))
+                throw new IllegalArgumentException(
+                        "CORS for " + path + ": allow-credentials does not work with the origin *. List the origins");
+    }
+
+    private static List<String> listInvalidCorsPaths(Object properties) {
+        List<String> paths = new ArrayList<>();
+        ((Map<?, ?>) LibraryCalls.get(properties, "getCorsConfigurations")).forEach((path, cors) -> {
+            try {
+                LibraryCalls.call(cors, "validateAllowCredentials");
+            } catch (IllegalArgumentException e) {
+                paths.add(path.toString());
+            }
+        });
+        return paths;
+    }
+
     private void forecastCors(PropertyChange change, String prefix, BinderTrace trace) {
-        Class<?> type = ClassUtils.resolveClassName(PACKAGE + "config.GlobalCorsProperties", context.getClassLoader());
-        change.binder().bind(prefix + ".globalcors", Bindable.of(type), trace);
+        change.binder().bind(prefix + ".globalcors", Bindable.of(findCorsType()), trace);
         if (change.binder()
                 .bind(prefix + ".globalcors.add-to-simple-url-handler-mapping", Boolean.class)
                 .orElse(false))

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.validation.BeanPropertyBindingResult;
 import org.springframework.validation.Errors;
@@ -100,6 +101,7 @@ final class RouteChecker {
             if (definition.isPredicate()) LibraryCalls.call(factory, "applyAsync", config);
             else if (RouteFactories.isBuiltIn(factory)
                     && PURE_FILTERS.matcher(name).matches()) LibraryCalls.call(factory, "apply", config);
+            if (name.equals("RewritePath") && RouteFactories.isBuiltIn(factory)) checkReplacement(config);
             factories.findRateLimiters(definition).forEach((prefix, limiter) -> {
                 Object limits = LibraryCalls.get(binding, "with", LibraryCalls.get(limiter, "newConfig"));
                 LibraryCalls.call(limits, "name", prefix);
@@ -110,5 +112,14 @@ final class RouteChecker {
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(owner + ", " + name + ": " + BindFailureFormatter.describe(e));
         }
+    }
+
+    /** Throws if the replacement names a group that the pattern lacks. The empty alternative matches without running the pattern. */
+    private static void checkReplacement(Object config) {
+        Matcher matcher =
+                Pattern.compile("|" + LibraryCalls.get(config, "getRegexp")).matcher("");
+        String replacement =
+                LibraryCalls.get(config, "getReplacement").toString().replace("$\\", "$");
+        if (matcher.find()) matcher.appendReplacement(new StringBuilder(), replacement);
     }
 }

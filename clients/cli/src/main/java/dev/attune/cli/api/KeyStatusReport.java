@@ -98,7 +98,8 @@ public final class KeyStatusReport {
 
     /** Returns whether a dry run warns of this status. An unread key without a hint may be one that the write has removed. */
     private static boolean isWarning(OutcomeResponse.Key status) {
-        return Stream.of("did you mean", "deprecated", "removed, but").anyMatch(status.detail()::startsWith);
+        return Stream.of("did you mean", "deprecated", "removed, but", "expected one of", "the gateway expects")
+                .anyMatch(status.detail()::startsWith);
     }
 
     /** Polls the outcome of a release until all instances have applied or rejected it, or the timeout has passed. */

@@ -12,12 +12,14 @@ final class KeyStatusReportTest {
         var keys = List.of(
                 new OutcomeResponse.Key("size", "live", 1, "Pool"),
                 new OutcomeResponse.Key("sise", "not_read", 1, "did you mean size?"),
+                new OutcomeResponse.Key("tries", "not_read", 1, "expected one of: retries"),
                 new OutcomeResponse.Key("host", "live", 1, "removed, but the application reads it"));
 
         assertThat(KeyStatusReport.describeEffects(new OutcomeResponse(2, 1, 1, 0, List.of(), 0, keys, null, null)))
                 .filteredOn(line -> line.startsWith("warning"))
                 .containsExactly(
                         "warning: sise: not read (did you mean size?)",
+                        "warning: tries: not read (expected one of: retries)",
                         "warning: host: live (removed, but the application reads it)");
     }
 }

@@ -38,6 +38,10 @@ final class KeyHints {
         Optional<Declaration> declared = findDeclaration(name);
         if (declared.isPresent()
                 && (declared.get().deprecated() || !declared.get().holdsObjects())) return describeDeprecation(key);
+        // Spring Cloud Gateway 5 has no metadata for the prefix of its earlier versions.
+        String moved = key.replace("spring.cloud.gateway.", "spring.cloud.gateway.server.webflux.");
+        if (!moved.equals(key) && findDeclaration(PropertyDiff.nameOf(moved)).isPresent())
+            return "did you mean " + moved + "?";
         if (suggestions++ >= NearestKey.SUGGESTIONS_MAX) return "";
         Set<String> known = new LinkedHashSet<>(reads.listKeys());
         for (Declaration each : metadata.all()) {

@@ -3,6 +3,7 @@ package dev.attune.cli.apply;
 import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DriftResponse;
+import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.SourceChange;
@@ -102,7 +103,13 @@ public final class SourceClient {
                                 .map(PlannedFile::desired)
                                 .toList())
                         .toList());
-        return DryRunVotes.request(client, ApiRequest.json("POST", path.resolve("vote"), request));
+        VoteResponse vote = DryRunVotes.request(client, ApiRequest.json("POST", path.resolve("vote"), request));
+        boolean onlySettings =
+                plan.files().stream().allMatch(each -> each.drift().kind() == DriftState.SAME);
+        return onlySettings && vote.outcome().equals(VoteResponse.UNCHECKED)
+                ? new VoteResponse(
+                        vote.outcome(), "not checked: no file's content changes", vote.forecast(), vote.gaps())
+                : vote;
     }
 
     SourceChange submit(SourceChangeRequest request) {

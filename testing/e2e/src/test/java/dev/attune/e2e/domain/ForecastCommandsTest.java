@@ -125,4 +125,14 @@ class ForecastCommandsTest extends VotingFixture {
             ok("cluster level 5");
         }
     }
+
+    @Test
+    void changeOfOnlySettings_doesNotClaimThatNoInstanceReadsTheFile() throws Exception {
+        connectReader();
+        write(
+                environment + "/attune.json",
+                "{\"files\": [{\"application\": \"orders\", \"file\": \"app.properties\", \"owner\": \"shop\"}]}");
+
+        assertThat(ok(plan("size=1\n"))).contains("not checked: no file's content changes");
+    }
 }

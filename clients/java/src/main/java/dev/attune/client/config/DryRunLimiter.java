@@ -3,6 +3,7 @@ package dev.attune.client.config;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Cancels dry runs once they have delayed a real vote or update for half a second in total. The subscriptions of a client share one
@@ -16,7 +17,7 @@ final class DryRunLimiter {
     private final Queue<Long> waiting = new PriorityQueue<>();
     private long finishedNanos;
     private long startNanos;
-    private boolean running;
+    private @Nullable Thread runner;
     private boolean cancelled;
 
     DryRunLimiter(LongSupplier nanoTime) {
@@ -37,25 +38,26 @@ final class DryRunLimiter {
 
     synchronized void start() {
         startNanos = nanoTime.getAsLong();
-        running = true;
+        runner = Thread.currentThread();
         cancelled = false;
     }
 
-    /** Returns whether the running dry run must stop. */
+    /** Returns whether the calling thread is in a dry run that must stop. */
     synchronized boolean shouldStop() {
+        if (!Thread.currentThread().equals(runner)) return false;
         Long oldest = waiting.peek();
-        cancelled = running && oldest != null && sumDryRunNanos() - oldest >= DELAY_NANOS_MAX;
+        cancelled = oldest != null && sumDryRunNanos() - oldest >= DELAY_NANOS_MAX;
         return cancelled;
     }
 
     /** Ends a dry run. Returns false if it was told to stop, so that its result may be incomplete. */
     synchronized boolean finish() {
         finishedNanos = sumDryRunNanos();
-        running = false;
+        runner = null;
         return !cancelled;
     }
 
     private long sumDryRunNanos() {
-        return finishedNanos + (running ? nanoTime.getAsLong() - startNanos : 0);
+        return finishedNanos + (runner != null ? nanoTime.getAsLong() - startNanos : 0);
     }
 }

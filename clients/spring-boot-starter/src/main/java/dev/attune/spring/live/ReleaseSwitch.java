@@ -233,6 +233,7 @@ public final class ReleaseSwitch
                 ConfigChange effective = new ConfigChange(applied, findTarget(change));
                 DryRunScreen screen = new DryRunScreen(connection, environment, application, effective);
                 if (screen.isTooLarge()) return Map.of();
+                stopIfDryRunCancelled();
                 Map<String, String> found = new HashMap<>();
                 KeyHints hints = statusResolver.createHints();
                 for (String key : screen.listNewPlaceholders()) {

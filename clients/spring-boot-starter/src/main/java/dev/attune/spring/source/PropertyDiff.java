@@ -85,6 +85,8 @@ public final class PropertyDiff {
         if (hypotheticalKeys != null) releasedKeys.retainAll(hypotheticalKeys);
         this.before = new PropertyView(environment);
         this.after = new PropertyView(environment);
+        before.cancelWhen(connection.config(application)::isDryRunCancelled);
+        after.cancelWhen(connection.config(application)::isDryRunCancelled);
         Set<String> candidates = new TreeSet<>(releasedKeys);
         candidates.addAll(connection.inspect(application, change.after(), after::keysWithPlaceholders));
         compare(candidates, key -> resolveKey(before, key), key -> resolveKey(after, key))

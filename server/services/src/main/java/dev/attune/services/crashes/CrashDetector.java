@@ -5,6 +5,7 @@ import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.Pointer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -96,7 +97,8 @@ public final class CrashDetector {
     private Optional<CrashReport> findCrash(InstanceScope application) {
         long since = clock.millis() - WINDOW_MILLIS;
         Transactions reads = new Transactions(store);
-        Map<Coordinate, Long> moved = reads.read(ReadLevel.STALE, view -> findMoved(view, application, since));
+        Map<Coordinate, Pointer> used = reads.read(ReadLevel.STALE, view -> findUsed(view, application));
+        Map<Coordinate, Long> moved = findMoved(used, since);
         local.forget(application, loss -> moved.isEmpty() || loss.lostMillis() < since);
         List<Loss> losses = new ArrayList<>(local.list(application));
         if (losses.isEmpty()) return Optional.empty();
@@ -111,7 +113,13 @@ public final class CrashDetector {
         Map<String, Long> connected = new HashMap<>();
         for (InstanceRecord each : fleet.value())
             if (each.votes()) connected.merge(each.spec().id(), each.connectedMillis(), Math::min);
-        List<CrashReport.Suspect> suspects = reads.read(ReadLevel.STALE, view -> listSuspects(view, moved, since));
+        RecentWrites recent = writes.computeIfAbsent(
+                application.environment(),
+                name -> reads.read(ReadLevel.STALE, view -> new RecentWrites(view, name, since)));
+        // If an earlier write is the cause after all, the next processes die too.
+        losses.removeIf(each -> recent.isExplainedByFailedWrite(each, used.keySet()));
+        if (isRepaired(recent, used.keySet(), losses, connected)) return Optional.empty();
+        List<CrashReport.Suspect> suspects = reads.read(ReadLevel.STALE, view -> listSuspects(view, moved, recent));
         // Of the writes that the instances have only started with, the last one is the likely cause.
         List<CrashReport.Suspect> last =
                 suspects.stream().max(Comparator.comparingLong(CrashReport.Suspect::reachedMillis)).stream()
@@ -150,23 +158,31 @@ public final class CrashDetector {
                 .sum();
     }
 
-    /** Returns the files that the application reads and that may have changed recently, each with its current release. */
-    private static Map<Coordinate, Long> findMoved(StoreView view, InstanceScope application, long sinceMillis) {
+    /** Returns whether the deaths have ended with a write, after which an instance has connected. */
+    private static boolean isRepaired(
+            RecentWrites recent, Set<Coordinate> files, List<Loss> losses, Map<String, Long> connected) {
+        long lastLoss = losses.stream().mapToLong(Loss::lostMillis).max().orElse(0);
+        return !connected.isEmpty() && recent.hasWriteBetween(files, lastLoss, Collections.max(connected.values()));
+    }
+
+    private static Map<Coordinate, Pointer> findUsed(StoreView view, InstanceScope application) {
+        return new ImportGraph(view, application.environment())
+                .findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()));
+    }
+
+    /** Returns the files that may have changed recently, each with its current release. */
+    private static Map<Coordinate, Long> findMoved(Map<Coordinate, Pointer> used, long sinceMillis) {
         Map<Coordinate, Long> moved = new LinkedHashMap<>();
-        new ImportGraph(view, application.environment())
-                .findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()))
-                .forEach((file, pointer) -> {
-                    if (pointer.timeMillis() >= sinceMillis && !PolicyTexts.isPolicy(file))
-                        moved.put(file, pointer.stable());
-                });
+        used.forEach((file, pointer) -> {
+            if (pointer.timeMillis() >= sinceMillis && !PolicyTexts.isPolicy(file)) moved.put(file, pointer.stable());
+        });
         return moved;
     }
 
-    private List<CrashReport.Suspect> listSuspects(StoreView view, Map<Coordinate, Long> files, long sinceMillis) {
+    private static List<CrashReport.Suspect> listSuspects(
+            StoreView view, Map<Coordinate, Long> files, RecentWrites recent) {
         List<CrashReport.Suspect> suspects = new ArrayList<>();
-        files.forEach((file, current) -> suspects.addAll(
-                writes.computeIfAbsent(file.environment(), name -> new RecentWrites(view, name, sinceMillis))
-                        .listSuspects(view, file, current)));
+        files.forEach((file, current) -> suspects.addAll(recent.listSuspects(view, file, current)));
         return suspects;
     }
 

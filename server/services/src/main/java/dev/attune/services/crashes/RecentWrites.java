@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The writes of an environment that have reached their instances since a time, by any path. Not thread-safe; blocks. */
 final class RecentWrites {
@@ -25,11 +26,24 @@ final class RecentWrites {
     private static final long ROLLOUT_MILLIS_MAX = Duration.ofDays(7).toMillis();
     // Instances have a release shortly before its rollout ends.
     private static final long LAST_PHASE_MILLIS = 60_000;
+    // A process that has reported its failure may still be shutting down after the rollback.
+    private static final long EXIT_MILLIS = 5_000;
 
+    private final List<Write> rolledBack = new ArrayList<>();
     // The newest first.
     private final List<Write> writes = new ArrayList<>();
 
-    private record Write(long revision, long reachedMillis, long decidedMillis, WriteRecord record) {}
+    private record Write(long revision, long reachedMillis, long decidedMillis, WriteRecord record) {
+        boolean edits(Set<Coordinate> files) {
+            List<Edit> edits = record.files();
+            return edits != null
+                    && edits.stream().anyMatch(each -> each.action() != Action.TUNING && files.contains(each.file()));
+        }
+
+        boolean wasOpenAt(long millis, long marginMillis) {
+            return reachedMillis <= millis && millis <= decidedMillis + marginMillis;
+        }
+    }
 
     RecentWrites(StoreView view, String environment, long sinceMillis) {
         AuditScanner log = new AuditScanner(view, Long.MAX_VALUE, sinceMillis - ROLLOUT_MILLIS_MAX, '"' + environment);
@@ -49,6 +63,9 @@ final class RecentWrites {
         Optional<WriteResult> result = write.awaited()
                 ? WriteResults.read(view, write.environment(), revision, write.rollout())
                 : Optional.empty();
+        result.filter(each -> each.outcome() == WriteResult.Outcome.ROLLED_BACK
+                        && each.timeMillis() >= sinceMillis - EXIT_MILLIS)
+                .ifPresent(each -> rolledBack.add(new Write(revision, write.timeMillis(), each.timeMillis(), write)));
         // A rollout in progress judges its instances itself.
         if (result.filter(each -> each.outcome() != WriteResult.Outcome.RELEASED)
                 .isPresent()) return;
@@ -56,6 +73,21 @@ final class RecentWrites {
                 Math.max(write.timeMillis(), result.map(WriteResult::timeMillis).orElse(0L));
         if (decided >= sinceMillis)
             writes.add(new Write(revision, Math.max(write.timeMillis(), decided - LAST_PHASE_MILLIS), decided, write));
+    }
+
+    /** Returns whether a process ended or failed its start during a write of these files that has failed and was rolled back. */
+    boolean isExplainedByFailedWrite(LostConnections.Loss loss, Set<Coordinate> files) {
+        return rolledBack.stream()
+                .filter(each -> each.wasOpenAt(loss.lostMillis(), EXIT_MILLIS)
+                        || (loss.failedStart() && each.wasOpenAt(loss.connectedMillis(), 0)))
+                .anyMatch(each -> each.edits(files));
+    }
+
+    /** Returns whether one of these files was written between two times, other than by tuning. */
+    boolean hasWriteBetween(Set<Coordinate> files, long afterMillis, long untilMillis) {
+        return writes.stream()
+                .anyMatch(each ->
+                        afterMillis < each.reachedMillis && each.reachedMillis <= untilMillis && each.edits(files));
     }
 
     /** Returns the writes of a file that no rollback has undone. */

@@ -9,6 +9,9 @@ import dev.attune.access.Role;
 import dev.attune.access.Verb;
 import dev.attune.api.files.FileLocation;
 import dev.attune.api.instances.CrashInfo;
+import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.WriteRecord;
+import dev.attune.config.audit.WriteResult;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.settings.FileSettings;
@@ -16,6 +19,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.services.audit.Audit;
@@ -24,6 +28,7 @@ import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishService;
@@ -246,6 +251,48 @@ final class CrashDetectorTest {
         fleet.forEach(Connection::lose);
 
         assertThat(pass(60)).hasSize(count - 1);
+    }
+
+    @Test
+    void crashLoopThatAWriteHasRepaired_isNotReported() {
+        for (int i = 0; i < 3; i++) {
+            fleet.forEach(Connection::lose);
+            if (i < 2) fleet = connect("a", 5, true);
+            pass(5);
+        }
+        files.set(ADMIN, SHARED, "mb", "2", WHY);
+        connect("a", 5, true);
+
+        assertThat(pass(120)).isEmpty();
+    }
+
+    @Test
+    void deathsOfAFailedWrite_areNotBlamedOnAnEarlierOne() {
+        fleet.forEach(Connection::lose);
+        recordFailedWrite();
+        assertThat(pass(60)).isEmpty();
+        fleet = connect("a", 5, true);
+        pass(5);
+
+        long fatal = files.set(ADMIN, SHARED, "mb", "9999", WHY).revision();
+        fleet.forEach(Connection::lose);
+
+        assertThat(pass(60)).extracting(CrashInfo::undo).containsExactly("attune rollback prod --write " + fatal);
+    }
+
+    private void commit(Operation operation) {
+        store.run(new Operation.Txn(List.of(), List.of(operation), List.of()));
+    }
+
+    private void recordFailedWrite() {
+        var edit = new WriteRecord.Edit(SHARED, WriteRecord.Action.RELEASE, 2, 3);
+        AuditRecord record = AuditRecord.of(clock.millis(), "x", "ada", "file.publish", SHARED.toString(), "")
+                .withWrite(new WriteRecord("prod", clock.millis(), "", "", 0, true, List.of(edit)));
+        commit(Operation.Put.of(record.waitingKey(), record.encode()));
+        long revision = store.one(record.waitingKey(), ReadLevel.LINEARIZABLE)
+                .orElseThrow()
+                .createRevision();
+        commit(new WriteResult(WriteResult.Outcome.ROLLED_BACK, clock.millis(), 0, "", "", List.of()).store(revision));
     }
 
     @Test

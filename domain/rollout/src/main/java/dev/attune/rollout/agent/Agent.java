@@ -45,8 +45,9 @@ public final class Agent {
     // The writes already returned to the host, so that none is returned twice.
     private final Map<RolloutId, Map<InstanceRef, InstanceWrite>> returned = new TreeMap<>();
 
-    // Failed starts that are not stored yet. They outlive the subscription of the failed process.
-    private final Map<RolloutId, Map<InstanceRef, String>> failedStarts = new TreeMap<>();
+    // Failed starts and last reports of a failure that are not stored yet. They outlive the subscription of the failed
+    // process.
+    private final Map<RolloutId, Map<InstanceRef, String>> failures = new TreeMap<>();
     // Orderly stops that are not stored yet.
     private final Map<RolloutId, Map<InstanceRef, Stop>> stops = new TreeMap<>();
     // The numbers of starts that are not stored yet.
@@ -74,7 +75,7 @@ public final class Agent {
     public void startFailed(String environment, InstanceRef instance, String cause) {
         for (RolloutId id : rollouts.all().keySet())
             if (id.environment().equals(environment))
-                failedStarts.computeIfAbsent(id, none -> new TreeMap<>()).put(instance, "it failed to start: " + cause);
+                failures.computeIfAbsent(id, none -> new TreeMap<>()).put(instance, "it failed to start: " + cause);
     }
 
     /** Handles a change of this key. Call it after the change was applied to the active rollouts. */
@@ -83,7 +84,7 @@ public final class Agent {
         if (address instanceof RolloutKeys.Address.OfInstance target) touch(id.environment(), target.instance());
         if (!(address instanceof RolloutKeys.Address.OfRecord)) return;
         returned.remove(id);
-        failedStarts.remove(id);
+        failures.remove(id);
         Rollout rollout = rollouts.find(id);
         if (rollout != null
                 && rollout.record().phase() == Phase.PENDING
@@ -191,10 +192,21 @@ public final class Agent {
         Subscription ended = subscriptions.remove(subscription);
         if (ended == null) return false;
         Local local = ended.local;
+        ended.conversations.forEach((id, talk) -> keepFailure(id, local.instance, talk));
         local.subscriptions.remove(ended);
         if (local.subscriptions.isEmpty()) byInstance.remove(new Name(local.environment, local.instance));
         else touch(local);
         return ended.startedWithRelease;
+    }
+
+    /** A process may report a failure and stop before the report is stored. */
+    private void keepFailure(RolloutId id, InstanceRef instance, Conversation talk) {
+        Rollout rollout = rollouts.find(id);
+        if (rollout == null) return;
+        talk.findResponse(directive(rollout, Directive.Kind.COMMIT, RestartScope.NONE))
+                .filter(answer -> answer.kind() == Answer.Kind.FAILED)
+                .ifPresent(answer ->
+                        failures.computeIfAbsent(id, none -> new TreeMap<>()).putIfAbsent(instance, answer.reason()));
     }
 
     /**
@@ -269,13 +281,13 @@ public final class Agent {
      */
     public List<InstanceWrite> writes(long nowMillis) {
         List<InstanceWrite> writes = writeStarts();
-        writes.addAll(writeFailedStarts(nowMillis));
+        writes.addAll(writeFailures(nowMillis));
         writes.addAll(writeStops(nowMillis));
         for (Local local : toWrite)
             rollouts.all().forEach((id, rollout) -> {
                 Target target = target(id, local);
                 Stop stop = stops.getOrDefault(id, Map.of()).get(local.instance);
-                boolean ended = failedStarts.getOrDefault(id, Map.of()).containsKey(local.instance)
+                boolean ended = failures.getOrDefault(id, Map.of()).containsKey(local.instance)
                         || (stop != null && !stop.beforeEnrolment);
                 if (target != null && !ended && !hasUnstoredStart(id, local.instance))
                     write(local, rollout, target, nowMillis).ifPresent(writes::add);
@@ -306,9 +318,9 @@ public final class Agent {
         return starts.getOrDefault(id, Map.of()).containsKey(instance);
     }
 
-    private List<InstanceWrite> writeFailedStarts(long nowMillis) {
+    private List<InstanceWrite> writeFailures(long nowMillis) {
         List<InstanceWrite> writes = new ArrayList<>();
-        failedStarts.forEach((id, causes) -> causes.entrySet().removeIf(failure -> {
+        failures.forEach((id, causes) -> causes.entrySet().removeIf(failure -> {
             if (hasUnstoredStart(id, failure.getKey())) return false;
             Rollout rollout = rollouts.find(id);
             Target target = rollouts.findTarget(id, failure.getKey());
@@ -339,7 +351,7 @@ public final class Agent {
             Stop stop = each.getValue();
             Rollout rollout = rollouts.find(id);
             Target target = rollouts.findTarget(id, instance);
-            if (rollout == null || failedStarts.getOrDefault(id, Map.of()).containsKey(instance)) return true;
+            if (rollout == null || failures.getOrDefault(id, Map.of()).containsKey(instance)) return true;
             if (!stop.handedOut && nowMillis - stop.timeMillis > ENROLMENT_MILLIS) return true;
             if (stop.beforeEnrolment && (target == null || mayBeSuccessor(id, instance, target))) {
                 FleetRules.afterEarlyStop(

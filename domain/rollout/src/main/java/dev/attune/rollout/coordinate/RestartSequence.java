@@ -59,7 +59,9 @@ final class RestartSequence {
     boolean explainsAbsence(InstanceRef instance) {
         Target target = targets.get(instance);
         if (target != null && FleetRules.awaitsStart(record, instance, target.progress())) return true;
-        return restartingIds.contains(instance.id()) || (record.phase().isUndo() && restarted.containsKey(instance));
+        // Without requested restarts, only supervisors take turns, and they stay connected.
+        return restartingIds.contains(instance.id())
+                || (record.phase().isUndo() && plan.isRequested() && restarted.containsKey(instance));
     }
 
     /** The failure that has caused a rollback says nothing about the earlier release. */

@@ -417,6 +417,19 @@ final class AgentTest {
     }
 
     @Test
+    void failureJustBeforeAnOrderlyStop_isStored() {
+        agent.subscribed(1, "prod", ONE);
+        begin(InstanceState.PREPARED, Phase.DO_COMMIT);
+        due();
+        answer(1, Answer.Kind.FAILED);
+
+        agent.unsubscribed(1);
+        agent.departed("prod", ONE, 5);
+
+        assertThat(written()).containsExactly(InstanceState.FAILED);
+    }
+
+    @Test
     void failureToStoreTheValue_isWritten_insteadOfAskingAgain() {
         agent.subscribed(1, "prod", ONE);
         begin(InstanceState.ACCEPTED, Phase.PRE_COMMIT);

@@ -446,6 +446,14 @@ public final class Config implements AutoCloseable {
         void changed(Optional<String> before, Optional<String> after);
     }
 
+    /**
+     * Waits until the change in progress is applied, reports a failure of it, and ends the subscription. No further change begins. Do not
+     * call this method from a listener, validator or participant, because it would wait for itself.
+     */
+    public void finishAndClose() {
+        feed.finishAndClose();
+    }
+
     /** Ends the subscription. The last values stay readable. */
     @Override
     public void close() {

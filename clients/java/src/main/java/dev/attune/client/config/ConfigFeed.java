@@ -64,7 +64,7 @@ final class ConfigFeed extends Stream {
     private volatile SnapshotStore.@Nullable Saved pin;
     private boolean alarmed;
     private volatile boolean closed;
-    private volatile boolean applying;
+    private volatile @Nullable ConfigChange applying;
     private final DecisionQueue decisions;
     private volatile @Nullable RejectedUpdate vetoed;
     // The latest snapshot that was decided, unless all of it is active.
@@ -302,7 +302,15 @@ final class ConfigFeed extends Stream {
 
     @Override
     protected boolean isApplying() {
-        return applying;
+        return applying != null;
+    }
+
+    @Override
+    protected void reportExit() {
+        ConfigChange change = applying;
+        if (change == null) return;
+        rollouts.applied(change, true, "its process exited while applying the change", List.of());
+        rollouts.reportFailures();
     }
 
     @Override
@@ -618,7 +626,7 @@ final class ConfigFeed extends Stream {
         ApplyResult result = new ApplyResult(change);
         boolean changed = !change.changedFiles().isEmpty();
         boolean starts = role == SubscriptionRole.SUPERVISOR && change.before().source() == ConfigSource.NONE;
-        applying = true;
+        applying = change;
         if (changed || starts) {
             voting.apply(change, notification.back, result);
             failedChange = result.failure().isEmpty() ? null : change;
@@ -627,7 +635,7 @@ final class ConfigFeed extends Stream {
             working.discardIfFailed(
                     change, clusterId(), !result.failure().isEmpty() || voting.omitsFailedValues(), resources.disk());
         if (changed) listeners.notifyAll(change, result);
-        applying = false;
+        applying = null;
         if (role == SubscriptionRole.SUPERVISOR) working.record(change, clusterId(), result.failure());
         List<KeyStatus> statuses = reporter.recordApplied(change, result, notification.generation);
         rollouts.applied(change, changed, result.failure(), statuses);
@@ -654,6 +662,13 @@ final class ConfigFeed extends Stream {
         answered.countDown();
         if (!reported && (previous == null || previous.code() != frame.code()))
             LOG.log(System.Logger.Level.ERROR, "subscription ended: " + frame.code() + ": " + frame.message());
+    }
+
+    void finishAndClose() {
+        if (closed) return;
+        decisions.stop();
+        rollouts.reportFailures();
+        close();
     }
 
     void close() {

@@ -2,6 +2,7 @@ package dev.attune.client.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -10,6 +11,7 @@ final class DecisionQueue implements Executor {
     private final Executor listeners;
     private final List<Runnable> waiting = new ArrayList<>();
     private int holds;
+    private volatile boolean stopped;
 
     DecisionQueue(Executor listeners) {
         this.listeners = listeners;
@@ -36,7 +38,16 @@ final class DecisionQueue implements Executor {
 
     @Override
     public synchronized void execute(Runnable decision) {
-        if (holds > 0) waiting.add(decision);
-        else listeners.execute(decision);
+        Runnable unlessStopped = () -> {
+            if (!stopped) decision.run();
+        };
+        if (holds > 0) waiting.add(unlessStopped);
+        else listeners.execute(unlessStopped);
+    }
+
+    /** Starts no more decisions, and waits for the one in progress. */
+    void stop() {
+        stopped = true;
+        CompletableFuture.runAsync(() -> {}, listeners).join();
     }
 }

@@ -33,6 +33,7 @@ final class RolloutPart {
     private final DryRunLimiter dryRuns;
     // The proposed state of each vote that is queued for the listener thread.
     private final Map<Long, ConfigSnapshot> queuedVotes = new ConcurrentHashMap<>();
+    private final Set<Directive> queuedCommits = ConcurrentHashMap.newKeySet();
     private volatile boolean votingOnRestart;
 
     /**
@@ -140,12 +141,23 @@ final class RolloutPart {
 
     /** Records that a directive is queued. A vote can take seconds, so it is skipped once its rollout is decided or asks again. */
     void queued(Directive directive, @Nullable ConfigSnapshot trial) {
+        if (directive.kind() == Directive.Kind.COMMIT) queuedCommits.add(directive);
         if (trial != null) queuedVotes.put(directive.rollout(), trial);
         else if (directive.kind() != Directive.Kind.STAGE) queuedVotes.remove(directive.rollout());
     }
 
+    /** Responds to the queued directives about writes that have failed. Call it if the listener thread will not get to them. */
+    void reportFailures() {
+        for (Directive each : queuedCommits) findFailure(each).ifPresent(subscription.say());
+    }
+
+    private synchronized Optional<Answer> findFailure(Directive directive) {
+        return core.findFailure(directive);
+    }
+
     /** Carries out a directive. */
     void directed(Directive directive, @Nullable ConfigSnapshot trial) {
+        queuedCommits.remove(directive);
         if (trial != null && !queuedVotes.remove(directive.rollout(), trial)) return;
         restarts.directed(directive);
         RestartScope need = restarts.findNeed();

@@ -279,6 +279,14 @@ public final class Participation<S> {
         return say(directive, result.kind(), result.detail());
     }
 
+    /** Returns the response to a directive if this process has switched to its write and failed. */
+    public Optional<Answer> findFailure(Directive directive) {
+        return Optional.ofNullable(directive.subject())
+                .flatMap(subject -> receipts.find(subject.write()))
+                .filter(receipt -> receipt.kind() == Answer.Kind.FAILED && receipt.switched())
+                .map(receipt -> Answer.to(directive, receipt.kind(), receipt.detail()));
+    }
+
     private Receipt describeLatestUpdate() {
         if (!failed.isEmpty()) return new Receipt(Answer.Kind.FAILED, failed, true, false);
         String rejection = refusal.isEmpty() ? vetoed : refusal;

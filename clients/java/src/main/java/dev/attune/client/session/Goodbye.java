@@ -23,6 +23,7 @@ public final class Goodbye {
     private static @Nullable Ending processEnding;
     private static boolean watchesMain;
     private static volatile boolean mainFailed;
+    private static volatile boolean exitedInListener;
 
     private final Session session;
     // Guarded by this. Null while the process runs.
@@ -73,6 +74,7 @@ public final class Goodbye {
             synchronized (this) {
                 ending = Ending.CRASHED;
             }
+        reportExitInListener();
         awaitBriefly(session.closeStreams());
         synchronized (Goodbye.class) {
             if (OPEN.remove(this) && OPEN.isEmpty()) changeHooks(runtime -> runtime.removeShutdownHook(HOOK));
@@ -89,6 +91,7 @@ public final class Goodbye {
 
     /** The session stays open, because the application's own hooks may still use it. */
     private CompletableFuture<Void> say() {
+        reportExitInListener();
         Ending how = findEnding();
         for (Stream each : session.listStreams()) {
             if (!each.isVoter()) continue;
@@ -96,6 +99,13 @@ public final class Goodbye {
             else if (how == Ending.EXITED && each.supportsReceipts()) session.say(each, ClientFrame.Exiting::new);
         }
         return session.drain();
+    }
+
+    private void reportExitInListener() {
+        if (findProcessEnding() == null || !exitedInListener) return;
+        // The request for the report follows the update, and may still be on its way.
+        awaitBriefly(session.drain());
+        session.listStreams().forEach(Stream::reportExit);
     }
 
     /** Another hook, such as Spring's, may close the client before this one runs. */
@@ -120,7 +130,8 @@ public final class Goodbye {
 
     private static Ending classify(StackTraceElement[] initiator) {
         if (runs(initiator, "jdk.internal.misc.Signal")) return Ending.LEFT;
-        if (mainFailed || runs(initiator, ListenerQueue.class.getName())) return Ending.CRASHED;
+        exitedInListener = runs(initiator, ListenerQueue.class.getName());
+        if (mainFailed || exitedInListener) return Ending.CRASHED;
         return runs(initiator, "java.lang.Runtime", "exit") ? Ending.EXITED : Ending.LEFT;
     }
 

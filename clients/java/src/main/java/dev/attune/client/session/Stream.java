@@ -105,6 +105,9 @@ public abstract class Stream {
         return false;
     }
 
+    /** Reports the change in progress as failed, because a listener has ended the process. Called on any thread. */
+    protected void reportExit() {}
+
     /** Returns whether the application is being given a change right now. Called on any thread. */
     protected boolean isApplying() {
         return false;

@@ -42,8 +42,9 @@ final class LeavingTest extends OrdersOnNode {
     }
 
     @Test
-    void valueThatCallsExit_isRolledBack_althoughAHookClosesTheClient() throws Exception {
-        assertRolledBack("exit-in-listener");
+    void valueThatCallsExit_isReportedAsFailed_althoughAHookClosesTheClient() throws Exception {
+        assertThat(writeWhileEnding("exit-in-listener").body())
+                .contains("rolled back", "its process exited while applying the change");
     }
 
     @OnlyInLongRun

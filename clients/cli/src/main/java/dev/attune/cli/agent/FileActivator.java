@@ -1,6 +1,7 @@
 package dev.attune.cli.agent;
 
 import dev.attune.cli.agent.ServiceReloader.Condition;
+import dev.attune.cli.process.ShellCommand;
 import dev.attune.model.config.KeyStatus.Effect;
 import java.io.IOException;
 import java.util.Optional;
@@ -11,14 +12,28 @@ import java.util.Set;
  * worse: they stay if it was down or unhealthy before, because they may be the repair. Not thread-safe.
  */
 final class FileActivator {
+    static final ProgramEffect INTERRUPTED =
+            ProgramEffect.waiting("a shutdown interrupted the test of the new files; the earlier files are in place");
+
     private final ManagedDirectory directory;
     private final ReleaseChecker checker;
     private final ServiceReloader reloader;
+    private volatile boolean stopping;
 
     FileActivator(ManagedDirectory directory, ReleaseChecker checker, ServiceReloader reloader) {
         this.directory = directory;
         this.checker = checker;
         this.reloader = reloader;
+    }
+
+    /** Records that the agent was told to stop, as the program may have been. Callable from any thread. */
+    void markStopping() {
+        stopping = true;
+    }
+
+    /** Returns whether a command has failed because it was stopped together with the agent, as systemd does by default. */
+    boolean isInterruption(String failure) {
+        return stopping && ShellCommand.isTerminated(failure);
     }
 
     /** Switches, checks again, reloads and checks the health. After a failure, the earlier files are in place. */
@@ -59,6 +74,8 @@ final class FileActivator {
             directory.begin(plan);
             return keep(plan, describeDown(failure));
         }
+        // During a shutdown, only a program that works with the earlier files shows that the new ones are at fault.
+        if (stopping && again.isPresent()) return INTERRUPTED;
         return ProgramEffect.failed(failure + "; the earlier files are restored"
                 + again.map(reason -> same ? ", but they fail too" : ", but " + reason)
                         .orElse(""));
@@ -81,7 +98,9 @@ final class FileActivator {
         if (before == Condition.STOPPED) return describeStopped();
         Optional<String> failure = reload(changed);
         if (failure.isEmpty()) return confirm(changed, true);
-        return before == Condition.HEALTHY ? ProgramEffect.failed(failure.get()) : describeDown(failure.get());
+        return before == Condition.HEALTHY && !stopping
+                ? ProgramEffect.failed(failure.get())
+                : describeDown(failure.get());
     }
 
     /** Returns whether the program may be able to take the files that wait for it. */

@@ -52,8 +52,8 @@ public final class FileAgent implements ConfigParticipant {
     // The snapshot to install when a pause ends; null before the first.
     private @Nullable ConfigSnapshot latest;
     private ProgramEffect state = ProgramEffect.LIVE;
-    // Whether the last check could not judge its files.
-    private volatile boolean abstained;
+    // Why the last check could not judge its files; null if it could.
+    private volatile @Nullable String abstention;
     private long waitingPeriods;
     private String repairFailure = "";
 
@@ -74,7 +74,7 @@ public final class FileAgent implements ConfigParticipant {
 
     @Override
     public synchronized Optional<String> prepare(ConfigChange change) {
-        abstained = false;
+        abstention = null;
         accepted = null;
         if (directory.isPaused()) return Optional.empty();
         ProgramEffect result = attempt(() -> {
@@ -83,6 +83,7 @@ public final class FileAgent implements ConfigParticipant {
             if (refusal.isEmpty()) accepted = files;
             return refusal.map(ProgramEffect::failed).orElse(ProgramEffect.LIVE);
         });
+        if (result.equals(FileActivator.INTERRUPTED)) abstention = "it is shutting down";
         if (!result.isFailure()) return Optional.empty();
         log.accept("rejected " + describe(change) + ": " + result.detail());
         return Optional.of(result.detail());
@@ -110,15 +111,15 @@ public final class FileAgent implements ConfigParticipant {
     @Override
     public Optional<String> findAbstention() {
         if (directory.isPaused()) return Optional.of(PAUSED.detail());
-        return abstained ? Optional.of(ProgramEffect.BROKEN) : Optional.empty();
+        return Optional.ofNullable(abstention);
     }
 
     private Optional<String> check(DirectoryPlan plan) throws IOException {
         if (plan.lockout() != null && directory.refusesLockouts()) return Optional.of(plan.lockout());
         Optional<String> failure = checker.checkBeforeSwitch(plan);
-        abstained = failure.isPresent() && checker.isHostBroken(plan.changed());
+        abstention = failure.isPresent() && checker.isHostBroken(plan.changed()) ? ProgramEffect.BROKEN : null;
         // The check after the switch then decides whether the files stay.
-        return abstained ? Optional.empty() : failure;
+        return abstention != null ? Optional.empty() : failure;
     }
 
     @Override
@@ -191,6 +192,16 @@ public final class FileAgent implements ConfigParticipant {
         return outcome.statuses(change, installed.merged()::contains);
     }
 
+    /** Records that the agent was told to stop. A failure that a shutdown of the host explains then does not count. Never blocks. */
+    public void markStopping() {
+        activator.markStopping();
+    }
+
+    /** Waits for the work on the files to end, and runs {@code action} before any more begins. */
+    public synchronized void runWhenIdle(Runnable action) {
+        action.run();
+    }
+
     /** Returns whether applying the latest release has failed. */
     public synchronized boolean isFailing() {
         return state.isFailure();
@@ -217,7 +228,7 @@ public final class FileAgent implements ConfigParticipant {
             accepted = null;
             if (refusal.isPresent()) return ProgramEffect.failed(refusal.get());
             ProgramEffect result = activator.activate(plan);
-            if (result.isFailure() || result.isBlocked()) return result;
+            if (result.isFailure() || result.isBlocked() || result.equals(FileActivator.INTERRUPTED)) return result;
             markInstalled(rendering);
             if (plan.lockout() == null || result.isPending()) return result;
             log.accept("warning: " + plan.lockout());
@@ -317,9 +328,10 @@ public final class FileAgent implements ConfigParticipant {
         ProgramEffect run() throws IOException;
     }
 
-    private static ProgramEffect attempt(FileStep step) {
+    private ProgramEffect attempt(FileStep step) {
         try {
-            return step.run();
+            ProgramEffect result = step.run();
+            return result.isFailure() && activator.isInterruption(result.detail()) ? FileActivator.INTERRUPTED : result;
         } catch (IOException e) {
             return ProgramEffect.failed(
                     "cannot write the files: " + e.getClass().getSimpleName() + ": " + e.getMessage());

@@ -89,6 +89,11 @@ public record ShellCommand(String role, @Nullable String script, Duration timeou
         return failure.replaceFirst("^the \\w+ command exited with code \\d+: ", "");
     }
 
+    /** Returns whether a failure of {@link #run} says that SIGTERM has ended the command. */
+    public static boolean isTerminated(String failure) {
+        return failure.matches("(?s)the \\w+ command exited with code 143\\b.*");
+    }
+
     private record Failure(String cause, String output) {}
 
     private Optional<Failure> attempt(ProcessBuilder builder, List<String> command, long timeoutNanos)

@@ -3,6 +3,7 @@ package dev.attune.cli.process;
 import dev.attune.cli.output.Terminal;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.function.Consumer;
 
 /**
  * Treats SIGTERM as the normal end of commands that run until they are stopped, because service managers treat any exit
@@ -13,10 +14,17 @@ public final class TerminationSignal {
 
     /** Makes SIGTERM exit the process with code 0 from now on. The JVM's shutdown hooks close the resources. */
     public static void accept(Terminal terminal) {
-        handle("TERM", () -> {
-            terminal.say("attune: stopped by SIGTERM");
-            System.exit(0);
-        });
+        accept(terminal, Runnable::run);
+    }
+
+    /** Like {@link #accept(Terminal)}. {@code finish} ends the work in progress, and then runs the exit on the calling thread. */
+    public static void accept(Terminal terminal, Consumer<Runnable> finish) {
+        handle(
+                "TERM",
+                () -> finish.accept(() -> {
+                    terminal.say("attune: stopped by SIGTERM");
+                    System.exit(0);
+                }));
     }
 
     /** Runs {@code action} on a new thread whenever this process receives the signal {@code name}. */

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The agent on a real directory, with real shell commands, on a host that allows no mount namespace. */
 @SuppressWarnings("NullAway.Init")
@@ -364,6 +366,22 @@ final class FileAgentTest {
         release(Map.of("a.conf", "repaired"));
         assertThat(conf.resolve("a.conf")).hasContent("repaired");
         assertThat(status("a.conf")).startsWith("restart_required");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exit 1, failed", "rm ../running; exit 1, restart_required", "kill $$, restart_required"})
+    void stoppingAgent_restoresTheFiles_andBlamesThemUnlessTheShutdownExplainsIt(String reload, String expected)
+            throws IOException {
+        Files.createFile(root.resolve("running"));
+        health = "true";
+        FileAgent agent = start(null, "if grep -q two a.conf; then " + reload + "; fi; test -e ../running");
+        release(Map.of("a.conf", "one"));
+
+        agent.markStopping();
+        release(Map.of("a.conf", "two"));
+
+        assertThat(conf.resolve("a.conf")).hasContent("one");
+        assertThat(status("a.conf")).startsWith(expected);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.e2e.manual.Page;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.process.ProcessLauncher;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,6 +86,27 @@ final class AgentIT {
 
         await().atMost(TIMEOUT).until(() -> Files.readAllLines(log).contains("15"));
         assertThat(Files.readAllLines(log)).hasSizeLessThan(8);
+    }
+
+    @OnlyInLongRun
+    @Test
+    void sigtermDuringAFailingHealthCheck_restoresTheFilesAndRollsBack() throws Exception {
+        Path home = directory.resolve("stopped");
+        put("stopped", "a.conf", "good");
+        String health = "grep -q good a.conf || { touch ../testing; exit 1; }";
+        processes.add(attune.start(
+                "agent", "prod/stopped", "--dir", home.toString(), "--health", health, "--command-timeout", "3"));
+        awaitInstances("stopped", 1);
+        Files.deleteIfExists(directory.resolve("testing"));
+        var rollout = new FutureTask<>(() -> rollOut("stopped", "a.conf", "bad"));
+        new Thread(rollout).start();
+        await().atMost(TIMEOUT).until(() -> Files.exists(directory.resolve("testing")));
+
+        stopProcesses();
+
+        assertThat(home.resolve("a.conf")).hasContent("good");
+        assertThat(rollout.get().path("phase").asText()).isEqualTo("ROLLED_BACK");
+        assertThat(rollout.get().path("reason").asText()).contains("the health command");
     }
 
     @Test

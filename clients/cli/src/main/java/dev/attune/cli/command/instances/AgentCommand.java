@@ -57,6 +57,7 @@ public final class AgentCommand extends BaseCommand {
 
     private final LevelLookup level = new LevelLookup(() -> context.client());
     private @Nullable ProgramPreset preset;
+    private volatile @Nullable Config supervised;
 
     @Parameters(arity = "0..1", paramLabel = "ENV/APP", description = "The application, for example prod/nginx.")
     @Nullable String place;
@@ -210,9 +211,11 @@ public final class AgentCommand extends BaseCommand {
         TerminationSignal.accept(context.terminal());
         try (HostIdentity.Reservation id = subscription.reserveId()) {
             FileAgent agent = createAgent(managed, id.id());
+            TerminationSignal.accept(context.terminal(), exit -> stop(agent, exit));
             if (checkDryRuns) agent.checkDryRuns();
             if (takesTurns()) subscription.markRestartable();
             try (Config config = subscription.supervise(client, id, agent)) {
+                supervised = config;
                 logIfOffline(config);
                 log("managing " + directory + " as instance " + id.id());
                 // The heap that parsing the command line needed goes back to the operating system.
@@ -224,6 +227,18 @@ public final class AgentCommand extends BaseCommand {
                     maintain(config, agent, retries);
                 }
             }
+        }
+    }
+
+    /** Exiting during a health test would leave untested files in use, and the rollout without their result. */
+    private void stop(FileAgent agent, Runnable exit) {
+        agent.markStopping();
+        log("stopping after any reload in progress");
+        Config config = supervised;
+        try {
+            if (config != null) config.finishAndClose();
+        } finally {
+            agent.runWhenIdle(exit);
         }
     }
 

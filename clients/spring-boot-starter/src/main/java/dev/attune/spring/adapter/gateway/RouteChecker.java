@@ -101,7 +101,8 @@ final class RouteChecker {
             if (definition.isPredicate()) LibraryCalls.call(factory, "applyAsync", config);
             else if (RouteFactories.isBuiltIn(factory)
                     && PURE_FILTERS.matcher(name).matches()) LibraryCalls.call(factory, "apply", config);
-            if (name.equals("RewritePath") && RouteFactories.isBuiltIn(factory)) checkReplacement(config);
+            if (config != null && name.equals("RewritePath") && RouteFactories.isBuiltIn(factory))
+                checkReplacement(config);
             factories.findRateLimiters(definition).forEach((prefix, limiter) -> {
                 Object limits = LibraryCalls.get(binding, "with", LibraryCalls.get(limiter, "newConfig"));
                 LibraryCalls.call(limits, "name", prefix);

@@ -80,7 +80,8 @@ final class RecentWrites {
         return rolledBack.stream()
                 .filter(each -> each.wasOpenAt(loss.lostMillis(), EXIT_MILLIS)
                         || (loss.failedStart() && each.wasOpenAt(loss.connectedMillis(), 0)))
-                .anyMatch(each -> each.edits(files));
+                // A write that was released meanwhile may be the cause instead, and is still current.
+                .anyMatch(each -> each.edits(files) && !hasWriteBetween(files, each.reachedMillis, loss.lostMillis()));
     }
 
     /** Returns whether one of these files was written between two times, other than by tuning. */

@@ -269,7 +269,7 @@ final class CrashDetectorTest {
     @Test
     void deathsOfAFailedWrite_areNotBlamedOnAnEarlierOne() {
         fleet.forEach(Connection::lose);
-        recordFailedWrite();
+        recordFailedWrite(clock.millis());
         assertThat(pass(60)).isEmpty();
         fleet = connect("a", 5, true);
         pass(5);
@@ -280,14 +280,25 @@ final class CrashDetectorTest {
         assertThat(pass(60)).extracting(CrashInfo::undo).containsExactly("attune rollback prod --write " + fatal);
     }
 
+    @Test
+    void writeDuringARolloutThatItsDeathsRollBack_isStillReported() {
+        long rolloutStart = clock.millis();
+        pass(5);
+        files.set(ADMIN, SHARED, "mb", "9999", WHY);
+        fleet.forEach(Connection::lose);
+        recordFailedWrite(rolloutStart);
+
+        assertThat(pass(60)).hasSize(1);
+    }
+
     private void commit(Operation operation) {
         store.run(new Operation.Txn(List.of(), List.of(operation), List.of()));
     }
 
-    private void recordFailedWrite() {
+    private void recordFailedWrite(long startMillis) {
         var edit = new WriteRecord.Edit(SHARED, WriteRecord.Action.RELEASE, 2, 3);
         AuditRecord record = AuditRecord.of(clock.millis(), "x", "ada", "file.publish", SHARED.toString(), "")
-                .withWrite(new WriteRecord("prod", clock.millis(), "", "", 0, true, List.of(edit)));
+                .withWrite(new WriteRecord("prod", startMillis, "", "", 0, true, List.of(edit)));
         commit(Operation.Put.of(record.waitingKey(), record.encode()));
         long revision = store.one(record.waitingKey(), ReadLevel.LINEARIZABLE)
                 .orElseThrow()

@@ -1,6 +1,7 @@
 package dev.attune.rollout.coordinate;
 
 import dev.attune.model.rollout.RestartScope;
+import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
@@ -24,7 +25,8 @@ final class Confirmation {
     /** Asks the instances that have connected since for a missing confirmation, and rolls back if none comes in time. */
     static Optional<Transition> require(Rollout rollout, CoordinatorInput input) {
         Set<String> lost = FleetRules.listLostApplications(rollout);
-        if (lost.isEmpty()) return Optional.empty();
+        if (lost.isEmpty())
+            return awaitsSuccessor(rollout, input) ? enrol(rollout, any -> true, input) : Optional.empty();
         if (FleetRules.needsStart(rollout)) {
             if (input.elapsedMillis() < rollout.record().plan().restarts().timeoutMillis())
                 return enrol(rollout, lost::contains, input);
@@ -39,6 +41,16 @@ final class Confirmation {
                 Moves.back(rollout, crashed ? StopCause.FAILURE : StopCause.INCONCLUSIVE, why, input.nowMillis()));
     }
 
+    /** A rollout with restarts is to prove that a process can start. If all its targets have left, it gives their successors time to do so. */
+    private static boolean awaitsSuccessor(Rollout rollout, CoordinatorInput input) {
+        RestartPlan restarts = rollout.record().plan().restarts();
+        return restarts.isRequested()
+                && input.elapsedMillis() < restarts.timeoutMillis()
+                && !FleetRules.listLeftApplications(rollout).isEmpty()
+                && rollout.targets().values().stream()
+                        .allMatch(each -> each.progress().dropped());
+    }
+
     /** Returns false if a lost instance of the application was only too slow, or has left for another reason than the release. */
     private static boolean hasVanished(Rollout rollout, String application, CoordinatorInput input) {
         return rollout.targets().entrySet().stream()
@@ -50,7 +62,8 @@ final class Confirmation {
 
     /** Returns the last transition, unless a confirmation is missing. Call it only when every target has responded. */
     static Optional<Transition> end(Rollout rollout, CoordinatorInput input) {
-        if (!FleetRules.listLostApplications(rollout).isEmpty()) return Optional.empty();
+        if (!FleetRules.listLostApplications(rollout).isEmpty() || awaitsSuccessor(rollout, input))
+            return Optional.empty();
         RolloutRecord record = rollout.record();
         String left = RolloutReasons.describeLeft(FleetRules.listLeftApplications(rollout));
         String why =

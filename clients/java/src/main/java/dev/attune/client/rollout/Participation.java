@@ -214,7 +214,7 @@ public final class Participation<S> {
 
     private List<Act<S>> prepare(Talk<S> talk, Directive directive, @Nullable S trial) {
         if (trial == null) return List.of();
-        if (refusesAll) return abstain(directive, Answer.ALREADY_REJECTS + refusal);
+        if (refusesAll) return say(directive, Answer.Kind.REJECTED, refusal);
         S accepted = talk.accepted;
         if (accepted != null && same.test(accepted, trial)) return say(directive, Answer.Kind.ACCEPTED, "");
         return List.of(new Act.Ask<>(directive, trial));
@@ -274,7 +274,7 @@ public final class Participation<S> {
         if (waitsForRestart(directive, result)) return requestRestart(talk, directive);
         if (subject != null && subject.needsSwitch() && !result.switched())
             return abstain(directive, Answer.NOT_SWITCHED);
-        if (refusesAll || (subject != null && receipts.isExcused(subject.write())))
+        if (subject != null && receipts.isExcused(subject.write()))
             return abstain(directive, Answer.ALREADY_REJECTS + result.detail());
         return say(directive, result.kind(), result.detail());
     }

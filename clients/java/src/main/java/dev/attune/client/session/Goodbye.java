@@ -20,10 +20,7 @@ public final class Goodbye {
     // Guarded by the class.
     private static final Set<Goodbye> OPEN = new HashSet<>();
     private static final Thread HOOK = new Thread(null, Goodbye::sayAll, "attune-goodbye", 0, false);
-    private static @Nullable Ending processEnding;
-    private static boolean watchesMain;
-    private static volatile boolean mainFailed;
-    private static volatile boolean exitedInListener;
+    private static final ProcessState PROCESS = new ProcessState();
 
     private final Session session;
     // Guarded by this. Null while the process runs.
@@ -35,6 +32,15 @@ public final class Goodbye {
         /** It has called {@code System.exit}, for a reason that is not known. */
         EXITED,
         CRASHED
+    }
+
+    /** What is known of the JVM, which all its clients share. Guarded by the class, unless volatile. */
+    private static final class ProcessState {
+        @Nullable Ending ending;
+
+        boolean watchesMain;
+        volatile boolean mainFailed;
+        volatile boolean exitedInListener;
     }
 
     private Goodbye(Session session) {
@@ -55,13 +61,13 @@ public final class Goodbye {
     private static void watchMain() {
         Thread thread = Thread.currentThread();
         // The handler stays for good, so it must not keep a web application's class loader from being unloaded.
-        if (watchesMain
+        if (PROCESS.watchesMain
                 || !thread.getName().equals("main")
                 || !ClassLoader.getSystemClassLoader().equals(Goodbye.class.getClassLoader())) return;
-        watchesMain = true;
+        PROCESS.watchesMain = true;
         Thread.UncaughtExceptionHandler next = thread.getUncaughtExceptionHandler();
         thread.setUncaughtExceptionHandler((failed, cause) -> {
-            mainFailed = true;
+            PROCESS.mainFailed = true;
             next.uncaughtException(failed, cause);
         });
     }
@@ -102,7 +108,7 @@ public final class Goodbye {
     }
 
     private void reportExitInListener() {
-        if (findProcessEnding() == null || !exitedInListener) return;
+        if (findProcessEnding() == null || !PROCESS.exitedInListener) return;
         // The request for the report follows the update, and may still be on its way.
         awaitBriefly(session.drain());
         session.listStreams().forEach(Stream::reportExit);
@@ -119,19 +125,19 @@ public final class Goodbye {
 
     private static synchronized @Nullable Ending findProcessEnding() {
         // The JVM refuses to change its hooks only during a shutdown.
-        if (processEnding == null && !changeHooks(runtime -> runtime.removeShutdownHook(Thread.currentThread())))
-            processEnding = Thread.getAllStackTraces().values().stream()
+        if (PROCESS.ending == null && !changeHooks(runtime -> runtime.removeShutdownHook(Thread.currentThread())))
+            PROCESS.ending = Thread.getAllStackTraces().values().stream()
                     .filter(stack -> runs(stack, "java.lang.ApplicationShutdownHooks", "runHooks"))
                     .findFirst()
                     .map(Goodbye::classify)
                     .orElse(Ending.EXITED);
-        return processEnding;
+        return PROCESS.ending;
     }
 
     private static Ending classify(StackTraceElement[] initiator) {
         if (runs(initiator, "jdk.internal.misc.Signal")) return Ending.LEFT;
-        exitedInListener = runs(initiator, ListenerQueue.class.getName());
-        if (mainFailed || exitedInListener) return Ending.CRASHED;
+        PROCESS.exitedInListener = runs(initiator, ListenerQueue.class.getName());
+        if (PROCESS.mainFailed || PROCESS.exitedInListener) return Ending.CRASHED;
         return runs(initiator, "java.lang.Runtime", "exit") ? Ending.EXITED : Ending.LEFT;
     }
 

@@ -60,8 +60,7 @@ class GatewayAdapterTest {
     }
 
     static class Limits {
-        @Min(1)
-        private int rate;
+        @Min(1) private int rate;
 
         public int getRate() {
             return rate;

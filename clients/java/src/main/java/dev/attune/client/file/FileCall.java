@@ -33,13 +33,14 @@ final class FileCall extends Call<FileRelease> {
 
     @Override
     protected void failed(ErrorCode code, String message) {
-        // The conflict may be with an earlier attempt of this same call, which replaced the base release.
-        boolean open = code == ErrorCode.CONFLICT && wasRepeated();
+        // Each attempt has its own outcome. An earlier one may have replaced the base release, or been rolled back.
+        boolean open = wasRepeated() && (code == ErrorCode.CONFLICT || code == ErrorCode.FAILED_PRECONDITION);
+        String cause = code == ErrorCode.CONFLICT
+                ? "the file has changed, possibly by an earlier attempt of this call; "
+                : "an earlier attempt of this call may have reached the instances; its retry failed: ";
         completeExceptionally(
                 open
-                        ? new AttuneException(
-                                ErrorCode.OUTCOME_UNKNOWN,
-                                "the file has changed, possibly by an earlier attempt of this call; " + message)
+                        ? new AttuneException(ErrorCode.OUTCOME_UNKNOWN, cause + message)
                         : new AttuneException(code, message));
     }
 }

@@ -22,6 +22,7 @@ public abstract class Call<T> extends CompletableFuture<T> {
     volatile long retryAtNanos;
     volatile boolean waitsForRetry;
     volatile boolean maybeDone;
+    volatile boolean repeated;
     // What the node said of an outcome that is still open; empty for nothing.
     volatile String openOutcome = "";
     int attempts;
@@ -56,7 +57,7 @@ public abstract class Call<T> extends CompletableFuture<T> {
 
     /** Returns whether an earlier attempt may have been applied. */
     protected final boolean wasRepeated() {
-        return maybeDone;
+        return repeated;
     }
 
     final void prepare(long callId, long nowNanos) {

@@ -116,6 +116,7 @@ public final class Session implements AutoCloseable {
     private void sendOn(Link current, Call<?> call) {
         if (!current.isAsWritten() && isRefused(call, SessionProtocol.EARLIER_CLIENT_FRAME_BYTES_MAX)) return;
         call.waitsForRetry = false;
+        call.repeated = call.maybeDone;
         call.sentOn = current;
         current.send(call.bytes);
     }

@@ -39,7 +39,7 @@ public final class LocalVoters {
     // These are guarded by this. A round's lock is taken after it, never before.
     private final Map<InstanceScope, Set<Voter>> voters = new HashMap<>();
 
-    // When each application lost its last voter.
+    // When each application last lost a voter that had not said goodbye.
     private final Map<InstanceScope, Long> lostNanos = new HashMap<>();
 
     public LocalVoters(MemoryPool memory) {
@@ -84,6 +84,7 @@ public final class LocalVoters {
         long now = System.nanoTime();
         return lostNanos.entrySet().stream()
                 .filter(each -> now - each.getValue() < RECONNECTION_NANOS && scope.includes(each.getKey()))
+                .filter(each -> !voters.containsKey(each.getKey()))
                 .map(each -> each.getKey().application())
                 .collect(Collectors.toSet());
     }
@@ -118,7 +119,7 @@ public final class LocalVoters {
 
         for (InstanceScope each : listScopes(voter))
             voters.computeIfPresent(each, (scope, all) -> all.remove(voter) && all.isEmpty() ? null : all);
-        if (!voter.departed && !voters.containsKey(voter.scope)) lostNanos.put(voter.scope, System.nanoTime());
+        if (!voter.departed) lostNanos.put(voter.scope, System.nanoTime());
         rounds.values()
                 .forEach(round -> round.record(votes -> {
                     if (voter.departed) votes.departed(voter);

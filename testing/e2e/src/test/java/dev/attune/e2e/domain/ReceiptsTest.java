@@ -13,6 +13,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.ports.CrashableLink;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -152,12 +153,35 @@ final class ReceiptsTest extends VotingFixture {
         connect(InstanceSpec.of("b1", environment, "base"), new Pool());
         connectThroughLink(Set.of());
         link.crash();
+        awaitGone("i1");
 
         var response = rest().sendAsync(
                         "PUT", "/api/v1/envs/" + environment + "/apps/base/files/common.properties", "limit=2")
                 .join();
 
         assertThat(response.headers().allValues("Attune-Warning")).hasSize(imports ? 1 : 0);
+    }
+
+    @Test
+    void lostInstance_isExpectedBackAfterTheOthersHaveStopped() throws IOException {
+        connect("i2", new Pool());
+        connectThroughLink(Set.of());
+        link.crash();
+        awaitGone("i1");
+        clients.get(0).close();
+        awaitGone("i2");
+
+        assertThat(putAsync("app.properties", "size=2").join().headers().allValues("Attune-Warning"))
+                .containsExactly("no instance has checked the release");
+    }
+
+    /** An instance that vanishes during a vote is waited for much longer than one that was gone before it. */
+    private void awaitGone(String id) {
+        await().pollDelay(Duration.ZERO)
+                .until(() -> !rest().json("GET", "/api/v1/envs/" + environment + "/apps/orders/instances", "")
+                        .path("instances")
+                        .findValuesAsText("id")
+                        .contains(id));
     }
 
     private void awaitRollout(int number) {
@@ -200,6 +224,7 @@ final class ReceiptsTest extends VotingFixture {
                 .endpoints(endpoint)
                 .token(node.cli().token())
                 .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
                 .build();
         clients.add(client);
         return client;

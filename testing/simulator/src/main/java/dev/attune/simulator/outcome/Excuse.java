@@ -7,6 +7,7 @@ public enum Excuse {
     LATE_VOTE("a write went on without a slow instance, and said so"),
     SILENCE("a write failed because an instance did not respond"),
     NODE_FAULT("a fault of a node or its network may have lost a response"),
+    LOST_GOODBYE("an instance stopped, and its last report was lost with a node or a connection"),
     URGENT_WRITE("an urgent write replaced an undecided one"),
     HELD_BACK_VALUE("the repair of a rejected value let an earlier bad value through"),
     RESTART_IN_ROLLOUT("a rollout judged a process that started during it"),

@@ -44,7 +44,15 @@ final class FailureRules {
         if (write.mode() == Mode.ROLLOUT
                 && evidence.hasEvent(blamed, Kind.CRASHED, write.startMillis(), write.endMillis()))
             return Optional.of(Excuse.RESTART_IN_ROLLOUT);
-        return Optional.empty();
+        return write.mode() == Mode.ROLLOUT && mayHaveLostGoodbye(blamed, write)
+                ? Optional.of(Excuse.LOST_GOODBYE)
+                : Optional.empty();
+    }
+
+    /** A stopped process cannot be asked again, and its lost report may have been a failure. */
+    private boolean mayHaveLostGoodbye(String instance, RecordedWrite write) {
+        return evidence.hasEvent(instance, Kind.STOPPED, write.startMillis(), write.latestEndMillis())
+                && (conditions.mayHaveLostMemory(write) || evidence.wasCutOff(instance, write));
     }
 
     /** Returns why an instance may have got the value in one update with a bad one. */
@@ -85,6 +93,7 @@ final class FailureRules {
                 .filter(each -> !agreed.contains(each))
                 .toList();
         if (needed.stream().anyMatch(each -> wasSilent(each, write))) return Optional.of(Excuse.SILENCE);
+        if (needed.stream().anyMatch(each -> mayHaveLostGoodbye(each, write))) return Optional.of(Excuse.LOST_GOODBYE);
         if (conditions.hasNodeFault(write)) return Optional.of(Excuse.NODE_FAULT);
         return evidence.find(write, Kind.IN_BAD_UPDATE).stream()
                 .flatMap(each -> excuseSharedUpdate(write, each).stream())

@@ -35,6 +35,12 @@ final class FileWrites {
         this.evidence = evidence;
         this.violations = violations;
         file.releases().forEach(each -> releases.put(each.write(), each));
+        // A canary rule that is released as a merged copy has a note after its message.
+        for (RecordedWrite write : writes)
+            if (write.mode() == RecordedWrite.Mode.CANARY_RELEASE)
+                for (ListedRelease each : file.releases())
+                    if (each.released() && each.write().startsWith(write.id() + " (merged"))
+                        releases.put(write.id(), each);
     }
 
     FinalFile file() {

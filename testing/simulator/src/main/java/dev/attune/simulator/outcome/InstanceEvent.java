@@ -28,6 +28,8 @@ public record InstanceEvent(long millis, String instance, Kind kind, String valu
         APPLYING,
         APPLIED,
         FAILED,
+        /** The value came in a change that the instance rejected because of another value. */
+        HELD_BACK,
         /** The value has ended the running process. */
         DIED,
         /** The value came in one update with another new value, which the instance rejected or failed on. */

@@ -117,8 +117,15 @@ final class InstanceEvidence {
                 .flatMap(List::stream)
                 .filter(each -> each.kind() == Kind.FAILED && each.instance().equals(instance))
                 .filter(each -> each.millis() >= write.startMillis() && each.millis() <= write.latestEndMillis())
-                .anyMatch(each -> find(List.of(each.value()), each.millis(), Kind.IN_BAD_UPDATE)
+                .anyMatch(each -> find(List.of(each.value()), each.millis(), Kind.HELD_BACK)
                         .contains(instance));
+    }
+
+    /** Returns whether a process of an instance had started with the value of a write before the instance first objected to it. */
+    boolean objectedOnlyAfterStart(String instance, RecordedWrite write) {
+        long firstMillis =
+                listMillis(instance, write, Kind.REJECTED, Kind.FAILED).min().orElse(0);
+        return listMillis(instance, write, Kind.LOADED).anyMatch(millis -> millis < firstMillis);
     }
 
     boolean hasEvent(String instance, Kind kind, long fromMillis, long untilMillis) {

@@ -54,6 +54,11 @@ public final class RecordingApplication {
             events.accept(new InstanceEvent(startMillis, instance, Kind.LOADED, each));
     }
 
+    /** Records that the SDK had switched to the first values before the application took them, which it reports as applied. */
+    public void recordEarlySwitch() {
+        record(Kind.APPLIED, running.values());
+    }
+
     /** Records which of the changed values end the process. */
     public void recordDeath(Map<String, String> changed) {
         record(
@@ -73,8 +78,9 @@ public final class RecordingApplication {
             return "";
         }
         record(Kind.REJECTED, bad);
+        recordOthers(Kind.HELD_BACK, changed, bad);
         // A value that has broken the instance before is no excuse for failing a later write.
-        if (!rejected.containsAll(bad)) recordOthers(changed, bad);
+        if (!rejected.containsAll(bad)) recordOthers(Kind.IN_BAD_UPDATE, changed, bad);
         rejected.addAll(bad);
         return bad.get(0) + " is invalid";
     }
@@ -100,13 +106,13 @@ public final class RecordingApplication {
         record(Kind.APPLIED, good.values());
         if (bad.isEmpty()) return "";
         record(Kind.FAILED, bad);
-        recordOthers(changed, bad);
+        recordOthers(Kind.IN_BAD_UPDATE, changed, bad);
         return "cannot use " + bad.get(0);
     }
 
-    private void recordOthers(Map<String, String> changed, List<String> bad) {
+    private void recordOthers(Kind kind, Map<String, String> changed, List<String> bad) {
         record(
-                Kind.IN_BAD_UPDATE,
+                kind,
                 changed.values().stream().filter(each -> !bad.contains(each)).toList());
     }
 }

@@ -7,11 +7,14 @@ import java.util.Set;
  * The circumstances of a history that its writers and instances do not record.
  *
  * @param nodeFaults the periods in which a node or its network had a fault, or was recovering from one
+ * @param crashMillis the times at which a simulated node crashed. That excuses only the loss of what the node had in memory
  * @param earlierSdks the instances that use a released SDK
  */
-public record RunConditions(WriteWorkload workload, List<FaultPeriod> nodeFaults, Set<String> earlierSdks) {
+public record RunConditions(
+        WriteWorkload workload, List<FaultPeriod> nodeFaults, List<Long> crashMillis, Set<String> earlierSdks) {
     public RunConditions {
         nodeFaults = List.copyOf(nodeFaults);
+        crashMillis = List.copyOf(crashMillis);
         earlierSdks = Set.copyOf(earlierSdks);
     }
 
@@ -22,5 +25,11 @@ public record RunConditions(WriteWorkload workload, List<FaultPeriod> nodeFaults
         return nodeFaults.stream()
                 .anyMatch(
                         each -> each.fromMillis <= write.latestEndMillis() && write.startMillis() <= each.untilMillis);
+    }
+
+    boolean mayHaveLostMemory(RecordedWrite write) {
+        return hasNodeFault(write)
+                || crashMillis.stream()
+                        .anyMatch(each -> write.startMillis() <= each && each <= write.latestEndMillis());
     }
 }

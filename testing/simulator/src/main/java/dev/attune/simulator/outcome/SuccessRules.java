@@ -98,7 +98,8 @@ final class SuccessRules {
 
     private Optional<Excuse> excuseObjection(RecordedWrite write, String instance, boolean admitted) {
         if (evidence.wasUnreachable(instance, write)) return Optional.of(Excuse.UNREACHABLE);
-        if (!evidence.wasPresent(instance, write)) return Optional.of(Excuse.STARTED_OR_STOPPED);
+        if (!evidence.wasPresent(instance, write) || evidence.objectedOnlyAfterStart(instance, write))
+            return Optional.of(Excuse.STARTED_OR_STOPPED);
         if (admitted && hasVotedLate(instance, write)) return Optional.of(Excuse.LATE_VOTE);
         if (admitted && conditions.earlierSdks().contains(instance)) return Optional.of(Excuse.EARLIER_SDK);
         return conditions.hasNodeFault(write) ? Optional.of(Excuse.NODE_FAULT) : Optional.empty();

@@ -83,6 +83,7 @@ final class VotingNode {
     void crash() {
         inherited = listAnnounced(SimFile.SHARED);
         alive = false;
+        world.crashMillis.add(world.now());
         sessions.values().forEach(VoterSession::cut);
     }
 
@@ -147,7 +148,6 @@ final class VotingNode {
         agent.unsubscribed(session.id());
         if (orderly) {
             agent.departed(SimFile.ENVIRONMENT, session.instance(), world.now());
-            lostMillis.remove(application);
         } else {
             lostMillis.put(application, world.now());
         }

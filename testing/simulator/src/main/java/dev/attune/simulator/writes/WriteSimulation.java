@@ -139,9 +139,7 @@ public final class WriteSimulation implements SeedRun.Course {
                         world.processes.values().stream()
                                 .map(VoterProcess::describe)
                                 .toList(),
-
-                        // The crash of a node excuses nothing beyond the connections that it breaks.
-                        new RunConditions(workload, List.of(), Set.of())),
+                        new RunConditions(workload, List.of(), world.crashMillis, Set.of())),
                 outcomes);
         if (!violations.isEmpty())
             throw new BrokenInvariant(

@@ -25,6 +25,7 @@ final class WriteWorld {
     final List<RecordedWrite> writes = new ArrayList<>();
     final List<SimWrite> requests = new ArrayList<>();
     final Map<InstanceRef, VoterProcess> processes = new TreeMap<>();
+    final List<Long> crashMillis = new ArrayList<>();
     final FaultCounts faults = new FaultCounts();
     final SeededRandom random;
     final RunTrace trace;

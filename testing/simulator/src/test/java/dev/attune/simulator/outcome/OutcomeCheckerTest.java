@@ -29,6 +29,7 @@ final class OutcomeCheckerTest {
     private final List<FinalInstance> instances = new ArrayList<>();
     private Map<String, String> current = OLD;
     private final List<RunConditions.FaultPeriod> nodeFaults = new ArrayList<>();
+    private final List<Long> crashMillis = new ArrayList<>();
     private Set<String> earlierSdks = Set.of();
     private WriteWorkload workload = WriteWorkload.FAULTS;
     private OutcomeCounts counts = new OutcomeCounts();
@@ -202,15 +203,35 @@ final class OutcomeCheckerTest {
         did(ONE, Kind.IN_BAD_UPDATE);
         events.add(new InstanceEvent(150, ONE, Kind.FAILED, "other"));
         expect(Violation.Kind.WRONG_BLAME);
-        events.add(new InstanceEvent(50, ONE, Kind.IN_BAD_UPDATE, "other"));
+        events.add(new InstanceEvent(50, ONE, Kind.HELD_BACK, "other"));
         expectExcuse(Excuse.HELD_BACK_VALUE);
     }
 
     @Test
-    void rollbackAfterOrderlyStops_isReported() {
+    void rollbackAfterOrderlyStops_needsTheCrashOfANodeDuringTheWrite() {
         rollBack("");
         voteAndEnd(Kind.STOPPED);
+        crashMillis.add(90L);
         expect(Violation.Kind.NEEDLESS_ROLLBACK);
+        crashMillis.add(170L);
+        expectExcuse(Excuse.LOST_GOODBYE);
+    }
+
+    @Test
+    void crashOfANode_doesNotExcuseARollbackWhileTheInstancesRun() {
+        rollBack("");
+        crashMillis.add(170L);
+        expect(Violation.Kind.NEEDLESS_ROLLBACK);
+    }
+
+    @Test
+    void laterFailure_isExcusedOnlyForAProcessThatStartedWithTheValue() {
+        succeed(1, 1);
+        did(ONE, Kind.APPLIED);
+        events.add(new InstanceEvent(400, TWO, Kind.FAILED, "new"));
+        expect(Violation.Kind.OBJECTION_IGNORED);
+        events.add(new InstanceEvent(300, TWO, Kind.LOADED, "new"));
+        expectExcuse(Excuse.STARTED_OR_STOPPED);
     }
 
     @Test
@@ -377,7 +398,11 @@ final class OutcomeCheckerTest {
         counts = new OutcomeCounts();
         return OutcomeChecker.check(
                 new WriteHistory(
-                        writes, events, List.of(file), instances, new RunConditions(workload, nodeFaults, earlierSdks)),
+                        writes,
+                        events,
+                        List.of(file),
+                        instances,
+                        new RunConditions(workload, nodeFaults, crashMillis, earlierSdks)),
                 counts);
     }
 

@@ -131,7 +131,11 @@ final class EnvironmentLoad {
                     .filter(each -> each.contains(EARLIER))
                     .collect(Collectors.toSet());
             WriteHistory history = new WriteHistory(
-                    log.writes(), events, files, states, new RunConditions(context.workload(), nodeFaults, earlier));
+                    log.writes(),
+                    events,
+                    files,
+                    states,
+                    new RunConditions(context.workload(), nodeFaults, List.of(), earlier));
             if (OutcomeChecker.hasConverged(history) || context.nowMillis() > deadline) return history;
             TimeUnit.MILLISECONDS.sleep(300);
         }

@@ -25,9 +25,10 @@ final class InstanceProcess {
         this.mortal = mortal;
     }
 
-    synchronized void load(Map<String, String> values, long startMillis) {
+    synchronized void load(Map<String, String> values, boolean switched, long startMillis) {
         dying = mortal.getAsBoolean() && RecordingApplication.isFatal(values);
         application.load(values, startMillis);
+        if (switched) application.recordEarlySwitch();
     }
 
     /** Returns whether it has started with a fatal value. */

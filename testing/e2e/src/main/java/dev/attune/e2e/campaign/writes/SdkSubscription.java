@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** One client with one subscription. {@link SdkVersion} loads it beside any released SDK, so its signatures have only types of the JDK. */
-public final class SdkSubscription implements Predicate<Consumer<Map<String, String>>>, BooleanSupplier, AutoCloseable {
+public final class SdkSubscription
+        implements Predicate<BiConsumer<Map<String, String>, Boolean>>, BooleanSupplier, AutoCloseable {
     private final AttuneClient client;
     private final InstanceSpec instance;
     private final ConfigParticipant participant;
@@ -70,9 +71,13 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
         if (!failure.isEmpty()) throw new IllegalStateException(failure);
     }
 
-    /** Subscribes, and passes the first values to {@code load}. Returns false if no node has responded in time. */
+    /**
+     * Subscribes, and returns false if no node has responded in time.
+     *
+     * @param load gets the first values, and whether the SDK had switched to them before the application could register
+     */
     @Override
-    public boolean test(Consumer<Map<String, String>> load) {
+    public boolean test(BiConsumer<Map<String, String>, Boolean> load) {
         Config config = client.config(instance);
         Config.Registration starting = config.hold();
         config.participate(participant);
@@ -81,7 +86,7 @@ public final class SdkSubscription implements Predicate<Consumer<Map<String, Str
         });
         ConfigSnapshot first = config.snapshot();
         if (first.files().isEmpty()) return false;
-        load.accept(select(first, first.keys().keySet()));
+        load.accept(select(first, first.keys().keySet()), config.appliedCount() > 1);
         starting.close();
         return true;
     }

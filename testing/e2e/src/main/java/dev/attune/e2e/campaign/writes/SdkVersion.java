@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -24,7 +24,9 @@ public final class SdkVersion {
 
     /** See {@link SdkSubscription}. */
     record Client(
-            Predicate<Consumer<Map<String, String>>> subscribe, BooleanSupplier connected, AutoCloseable connection) {}
+            Predicate<BiConsumer<Map<String, String>, Boolean>> subscribe,
+            BooleanSupplier connected,
+            AutoCloseable connection) {}
 
     public static SdkVersion ofThisBuild() {
         return new SdkVersion(SdkSubscription.class);
@@ -51,6 +53,7 @@ public final class SdkVersion {
             throws ReflectiveOperationException {
         Object client = subscriptions.newInstance(endpoints, token, address, validate, apply);
         return new Client(
-                (Predicate<Consumer<Map<String, String>>>) client, (BooleanSupplier) client, (AutoCloseable) client);
+                (Predicate<BiConsumer<Map<String, String>, Boolean>>) client, (BooleanSupplier) client, (AutoCloseable)
+                        client);
     }
 }

@@ -85,7 +85,7 @@ final class SupervisedInstance {
                 process::validate,
                 process::apply);
         try {
-            if (!client.subscribe().test(values -> process.load(values, startMillis))) {
+            if (!client.subscribe().test((values, switched) -> process.load(values, switched, startMillis))) {
                 process.crash();
                 return;
             }

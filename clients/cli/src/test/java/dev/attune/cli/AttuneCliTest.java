@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command against a server of the JDK that answers what the test says. */
 final class AttuneCliTest {
@@ -492,6 +494,30 @@ final class AttuneCliTest {
         run("", "completion");
 
         assertThat(out()).contains("server", "demo", "rollback", "--endpoints", "Exit codes:", "_complete_attune");
+    }
+
+    @Test
+    void help_beginsWithTheEverydayCommands() {
+        run("", "--help");
+
+        assertThat(out())
+                .containsSubsequence(
+                        "Everyday commands:\n  set ", "\n  apply ", "\n  history ", "\n  rollback ", "\nFiles:");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "set, --message=, --type=",
+        "apply, --from=, --quorum=",
+        "history, --since=, --overlay=",
+        "rollback, --to=, --strategy="
+    })
+    void helpOfAnEverydayCommand_showsItsCommonOptionsFirst(String command, String common, String rare) {
+        assertThat(run("", command, "--help")).isZero();
+
+        assertThat(out())
+                .containsSubsequence("Common options:", common, "Other options:", rare)
+                .containsOnlyOnce(common);
     }
 
     private int run(String input, String... arguments) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code diff} command. */
 @Command(
         description = {
-            "Compare two releases or two environments, or compare a release with a local file.",
+            "Compare releases, environments, or a release and a local file.",
             "To compare a whole environment or application, pass ENV or ENV/APP and a TARGET environment: attune diff staging/orders prod"
         })
 public final class DiffCommand extends BaseCommand {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** The command {@code attune history}. */
 @Command(
         description = {
-            "Show what changed in an environment or an application, or list the releases of a file.",
+            "Show what changed, or list the releases of a file.",
             "Each write is shown with its time, author, changed keys and outcome, newest first. An application's history includes the files that it imports."
         })
 public final class HistoryCommand extends BaseCommand {

@@ -25,20 +25,8 @@ public final class HelpLayout {
 
     /** The commands that {@code attune --help} describes. It only names the others. */
     private static final List<Task> TASKS = List.of(
-            new Task(
-                    "Files",
-                    List.of(
-                            "list",
-                            "get",
-                            "set",
-                            "unset",
-                            "edit",
-                            "put",
-                            "diff",
-                            "history",
-                            "rollback",
-                            "apply",
-                            "file")),
+            new Task("Everyday commands", List.of("set", "apply", "history", "rollback")),
+            new Task("Files", List.of("list", "get", "put", "edit", "unset", "diff", "file")),
             new Task("Releases", List.of("release", "rollout", "restart", "canary", "change", "promote")),
             new Task("Applications", List.of("instances", "exec", "agent", "metrics", "tune", "application")),
             new Task(
@@ -47,6 +35,13 @@ public final class HelpLayout {
 
     /** The options that are listed first. */
     private static final Set<String> COMMON = Set.of("-f", "--message", "--dry-run", "--strategy", "--wait");
+
+    /** The options that the everyday commands show under a heading of their own, in this order. */
+    private static final Map<String, List<String>> EVERYDAY_OPTIONS = Map.of(
+            "attune set", List.of("--message", "--dry-run", "--secret", "--file", "--submit"),
+            "attune apply", List.of("--dry-run", "--message", "--prune", "--wait", "--from"),
+            "attune history", List.of("--since", "--key", "--limit"),
+            "attune rollback", List.of("--write", "--to", "--dry-run", "--message", "--yes"));
 
     private record Task(String heading, List<String> commands) {}
 
@@ -96,12 +91,21 @@ public final class HelpLayout {
         List<OptionSpec> own = command.options().stream()
                 .filter(each -> !each.hidden() && (global || !each.inherited() && !isStandard(each)))
                 .sorted(Comparator.comparing(each -> rank(command, each)))
-                .map(HelpLayout::withoutFormerNames)
                 .toList();
-        if (own.isEmpty()) return "";
+        List<OptionSpec> common = EVERYDAY_OPTIONS.getOrDefault(command.qualifiedName(), List.of()).stream()
+                .map(command::findOption)
+                .toList();
+        if (common.isEmpty()) return listOptions(help, "Options", own);
+        List<OptionSpec> others =
+                own.stream().filter(each -> !common.contains(each)).toList();
+        return listOptions(help, "Common options", common) + listOptions(help, "Other options", others);
+    }
+
+    private static String listOptions(Help help, String heading, List<OptionSpec> options) {
+        if (options.isEmpty()) return "";
         Help.Layout layout = help.createDefaultLayout();
-        layout.addOptions(own, help.parameterLabelRenderer());
-        return "\nOptions:\n" + layout;
+        layout.addOptions(options.stream().map(HelpLayout::withoutFormerNames).toList(), help.parameterLabelRenderer());
+        return "\n" + heading + ":\n" + layout;
     }
 
     /** Orders the common options first, then the command's own, and then those that it shares with other commands. */

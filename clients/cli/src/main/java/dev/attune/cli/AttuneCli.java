@@ -2,6 +2,7 @@ package dev.attune.cli;
 
 import dev.attune.cli.command.CommandTree;
 import dev.attune.cli.command.instances.ExecCommand;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.ArgumentErrors;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.GlobalOptions;
@@ -126,7 +127,7 @@ public final class AttuneCli {
                     .println(CliJson.line(
                             CliJson.object().put("code", code).put("message", UrlCredentials.hide(message))));
         } else {
-            terminal.say("attune: " + message);
+            terminal.say("attune: " + ApiWords.describeError(message));
         }
         if (System.getenv("ATTUNE_DEBUG") != null) {
             StringWriter trace = new StringWriter();

@@ -6,14 +6,14 @@ import dev.attune.model.ErrorCode;
 /** The exit codes of the command. The numbers are part of its interface and never change their meaning. */
 public enum ExitCode {
     OK(0, "success"),
-    FAILED(1, "any other failure"),
+    FAILED(1, "a write was refused or rolled back, or any other failure"),
     USAGE(2, "invalid arguments or input"),
     NOT_FOUND(3, "no such file, key, release or member"),
     CONFLICT(4, "the target was modified concurrently, or already exists"),
     UNAVAILABLE(5, "no node responded, or the cluster has no majority; nothing was changed"),
     DENIED(6, "the token is missing or invalid, or lacks a permission"),
     UNKNOWN_OUTCOME(7, "the change may or may not have been applied; check before you retry"),
-    ABORTED(8, "the rollout was aborted; no instance used its releases"),
+    ABORTED(8, "the rollout was refused; no instance used its releases"),
     ROLLED_BACK(9, "the rollout was rolled back; the previous releases are active"),
     DRIFT(ApplyCommand.DRIFT, "the environment differs from its source, or a change is waiting"),
     INTERRUPTED(130, "stopped by Ctrl-C"),

@@ -12,8 +12,9 @@ public final class UnreachableNodeText {
     public static List<String> describe(@Nullable List<UnreachableNode> nodes) {
         if (nodes == null) return List.of();
         return nodes.stream()
-                .map(each -> "attune: node " + each.node() + " is unreachable. The status of its instances is unknown ("
-                        + each.instances() + " at its last report).")
+                .map(each ->
+                        "warning: node " + each.node() + " is unreachable. The status of its instances is unknown ("
+                                + each.instances() + " at its last report).")
                 .toList();
     }
 }

@@ -57,7 +57,7 @@ final class ReadReplicaIT {
                         .contains("\"r1\"")
                         .doesNotContain("\"n1\""));
                 assertThat(cli.refused("", releaseAtomically("bad=1"))).contains("unlucky");
-                assertThat(cli.ok("", releaseAtomically("size=2"))).contains(" completed");
+                assertThat(cli.ok("", releaseAtomically("size=2"))).contains(" released");
 
                 voter.pause();
                 eventually(() -> assertThat(config.staleFor()).isPositive());

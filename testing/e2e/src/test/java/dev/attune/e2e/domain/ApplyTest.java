@@ -59,7 +59,7 @@ final class ApplyTest extends SharedNodeFixture {
             Centre.until(
                     "the instance is listed", () -> ok("instances large/orders").contains("i1"));
             assertThat(ok(author, "apply large large --strategy atomic --wait"))
-                    .contains(" completed", "Released as change " + id);
+                    .contains(" released", "Released as change " + id);
             assertThat(instance.getInt("k100", 0) + instance.getInt("k519", 0)).isEqualTo(4);
         }
         ok("settings env large-copy --approvals 1");
@@ -344,7 +344,7 @@ final class ApplyTest extends SharedNodeFixture {
                 """);
         ok("apply staged/a staged");
         write("staged/app.yaml", "size: 2\n");
-        assertThat(ok("apply staged/a staged --strategy atomic --wait")).contains(" completed", "Released as change");
+        assertThat(ok("apply staged/a staged --strategy atomic --wait")).contains(" released", "Released as change");
 
         try (AttuneClient client = connect();
                 Config instance = client.config(InstanceSpec.of("i1", "staged", "a"))) {

@@ -133,7 +133,7 @@ final class FilesIT {
             String id = new ObjectMapper().readTree(change).path("id").asText();
             centre.ok("", "change", "submit", "large", id);
             assertThat(centre.ok("", "change", "release", "large", id, "--strategy", "atomic", "--wait"))
-                    .contains(" completed");
+                    .contains(" released");
             assertThat(config.getString("key49999", "")).startsWith("again");
 
             client.files()

@@ -144,12 +144,12 @@ final class CommandLineIT {
         attune.runOrFail("change", "submit", "prod", id);
 
         assertThat(attune.runOrFail("change", "release", "prod", id, "--strategy", "atomic", "--wait"))
-                .contains(" completed");
+                .contains(" released");
 
         assertThat(attune.runOrFail("get", "prod/changed/a.yaml")).isEqualTo("v: 2\n");
         assertThat(attune.run("get", "prod/changed/b.yaml").code()).isNotZero();
         assertThat(attune.runOrFail("release", "prod", "--delete", "changed/a.yaml", "--wait"))
-                .contains(" completed");
+                .contains(" released");
         assertThat(attune.run("get", "prod/changed/a.yaml").code()).isNotZero();
     }
 

@@ -5,6 +5,7 @@ import dev.attune.api.files.PublishResponse;
 import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ChangeSubmitter;
 import dev.attune.cli.command.support.EmergencyOption;
@@ -96,7 +97,7 @@ public final class EditCommand extends BaseCommand {
             } catch (AttuneException e) {
                 if (e.code() != ErrorCode.INVALID_ARGUMENT
                         || !context.terminal().interactive()) throw e;
-                context.terminal().say("attune: " + e.getMessage());
+                context.terminal().say("attune: " + ApiWords.describeError(String.valueOf(e.getMessage())));
                 if (!context.terminal().confirm("Edit again?")) throw e;
             }
         }

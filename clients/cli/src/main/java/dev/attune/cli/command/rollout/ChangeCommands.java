@@ -23,6 +23,7 @@ import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.EmergencyOption;
 import dev.attune.cli.command.support.EmptyPipeCheck;
+import dev.attune.cli.command.support.FailedRelease;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.MessageOption;
@@ -45,6 +46,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +117,13 @@ public final class ChangeCommands {
         String state = words.state(change.state());
         if (Boolean.TRUE.equals(change.outdated())) return state + " (conflict)";
         if (change.undoneBy() != null) return state + " (undone)";
-        return state + (change.state().equals("APPROVED") && change.note() != null ? " (not released)" : "");
+        if (!change.state().equals("APPROVED") || change.note() == null) return state;
+        return state + " ("
+                + findFailure(change, words).map(FailedRelease::outcome).orElse("not released") + ")";
+    }
+
+    private static Optional<FailedRelease> findFailure(ChangeInfo change, ApiWords words) {
+        return words == ApiWords.VERBATIM ? Optional.empty() : FailedRelease.find(change.state(), change.note());
     }
 
     @Command(
@@ -254,7 +262,11 @@ public final class ChangeCommands {
                     out.append("requested rollout " + response.json().path("rollout") + "\n");
                 if (details.scheduledRollout() != null)
                     out.append("scheduled rollout " + response.json().path("scheduledRollout") + "\n");
-                if (change.note() != null) out.append(change.note()).append('\n');
+                if (change.note() != null)
+                    out.append(findFailure(change, ApiWords.of(context))
+                                    .map(FailedRelease::describe)
+                                    .orElse(change.note()))
+                            .append('\n');
                 for (String file : orEmpty(details.conflicts()))
                     out.append("conflict: " + file + " has a newer release that cannot be merged with this change\n");
                 if (Set.of("DRAFT", "REVIEW", "APPROVED").contains(change.state())) {
@@ -361,7 +373,7 @@ public final class ChangeCommands {
             description = {
                 "Release an approved change request. All files are released at once, unless the author requested a rollout or a rollout policy applies.",
                 "--strategy starts a rollout where no approvals are required. With --wait, the"
-                        + " command exits with 0 if the rollout succeeded, 8 if it was aborted and 9 if it was"
+                        + " command exits with 0 if the rollout was released, 8 if it was refused and 9 if it was"
                         + " rolled back."
             })
     static final class Release extends BaseCommand {

@@ -77,8 +77,7 @@ public final class RolloutCommands {
                     table.row(
                             each.number(),
                             RolloutView.showStrategy(each.plan().strategy()),
-                            ApiWords.of(context).state(each.progress().phase())
-                                    + (each.progress().paused() ? " (paused)" : ""),
+                            ApiWords.of(context).phase(each) + (each.progress().paused() ? " (paused)" : ""),
                             each.targets(),
                             each.author(),
                             TimeFormatter.show(each.created()),
@@ -155,7 +154,7 @@ public final class RolloutCommands {
     @Command(
             description = {
                 "Follow a rollout until it ends.",
-                "Exits with 0 if the rollout succeeded, 8 if it was aborted and 9 if it was rolled back."
+                "Exits with 0 if the rollout was released, 8 if it was refused and 9 if it was rolled back."
             })
     static final class Watch extends BaseCommand {
         @CommandLine.Mixin

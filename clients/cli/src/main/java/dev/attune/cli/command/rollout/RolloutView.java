@@ -119,7 +119,7 @@ final class RolloutView {
     static String line(RolloutResponse rollout, ApiWords words) {
         RolloutInfo.Progress progress = rollout.info().progress();
         StringBuilder text = new StringBuilder("rollout ").append(rollout.info().number());
-        text.append(' ').append(words.state(progress.phase()));
+        text.append(' ').append(words.phase(rollout.info()));
         if (words == ApiWords.VERBATIM) {
             if (progress.stage() > 0) text.append(" stage ").append(progress.stage());
             if (progress.paused()) text.append(" (paused)");
@@ -203,7 +203,7 @@ final class RolloutView {
         shown.add("rollout " + rollout.info().number() + " of "
                 + rollout.info().environment() + "  "
                 + showStrategy(rollout.info().plan().strategy()) + "  "
-                + ApiWords.READABLE.state(progress.phase())
+                + ApiWords.READABLE.phase(rollout.info())
                 + (progress.paused() ? " (paused)" : ""));
         int targets = Math.max(1, rollout.info().targets());
         for (Map.Entry<String, Integer> each : states(rollout).entrySet()) {

@@ -2,6 +2,7 @@ package dev.attune.cli.command.support;
 
 import static java.util.Map.entry;
 
+import dev.attune.api.rollouts.RolloutInfo;
 import java.util.Locale;
 import java.util.Map;
 
@@ -19,7 +20,9 @@ public enum ApiWords {
             entry("PRE_COMMIT", "preparing"),
             entry("STAGE", "rolling out"),
             entry("DO_COMMIT", "committing"),
-            entry("COMMITTED", "completed"),
+            entry("COMMITTED", "released"),
+            entry("ABORTING", "stopping"),
+            entry("ABORTED", "refused"),
             // Instances
             entry("OFFERED", "pending"),
             entry("ACCEPTED", "validated"),
@@ -39,6 +42,22 @@ public enum ApiWords {
     public String state(String name) {
         if (this == VERBATIM) return name;
         return STATES.getOrDefault(name, name.toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    /** Returns the word for the phase of a rollout. One that only restarts instances releases nothing, so it completes or fails. */
+    public String phase(RolloutInfo rollout) {
+        String phase = rollout.progress().phase();
+        RolloutInfo.Restart restart = rollout.plan().restart();
+        if (this == READABLE
+                && restart != null
+                && restart.pendingOnly()
+                && rollout.progress().ended()) return phase.equals("COMMITTED") ? "completed" : "failed";
+        return state(phase);
+    }
+
+    /** Returns an error message of the API, preceded by the outcome if it reports a refused write. */
+    public static String describeError(String message) {
+        return message.startsWith("Nothing was published: ") ? "Refused. " + message : message;
     }
 
     /** Returns the API's name for the word of an instance's state, or for that name in any letter case. */

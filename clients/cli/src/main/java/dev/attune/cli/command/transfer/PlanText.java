@@ -7,6 +7,7 @@ import dev.attune.api.apply.SourceChange;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
+import dev.attune.cli.command.support.FailedRelease;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.migration.SkippedFile;
@@ -114,12 +115,17 @@ final class PlanText {
                 case "RELEASING" -> lines.add(change + " is being " + each.note() + ".");
                 case "DEFERRED" ->
                     lines.add("Some files wait for an earlier change. Run the command again once that is released.");
-                default ->
-                    lines.add(change + " is " + each.state().toLowerCase(Locale.ROOT) + " and not released"
-                            + (each.note().isEmpty() ? "." : ": " + each.note()));
+                default -> lines.add(change + describeUnreleased(each));
             }
         }
         return List.copyOf(lines);
+    }
+
+    private static String describeUnreleased(SourceChange change) {
+        return FailedRelease.find(change.state(), change.note())
+                .map(failure -> " was " + failure.describe())
+                .orElseGet(() -> " is " + change.state().toLowerCase(Locale.ROOT) + " and not released"
+                        + (change.note().isEmpty() ? "." : ": " + change.note()));
     }
 
     /** Returns the skipped files with their reasons below a heading; empty if there are none. */

@@ -7,6 +7,7 @@ import dev.attune.cli.apply.CommitOrder;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.migration.ImportedEnvironment;
@@ -59,7 +60,7 @@ final class SyncLoop implements AutoCloseable {
             try {
                 round.run();
             } catch (IOException | AttuneException | IllegalArgumentException e) {
-                report(e.getMessage() + "\nTrying again every " + every + ".");
+                report(ApiWords.describeError(String.valueOf(e.getMessage())) + "\nTrying again every " + every + ".");
             }
             previous = current;
             current = new HashSet<>();

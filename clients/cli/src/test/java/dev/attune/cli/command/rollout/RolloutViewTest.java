@@ -10,6 +10,8 @@ import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.output.CliJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RolloutViewTest {
     @Test
@@ -30,6 +32,22 @@ final class RolloutViewTest {
                 .isEqualTo("rollout 7 rolling out at stage 2, paused (3 pending, 1 applied): paused by ada");
         assertThat(RolloutView.line(response, ApiWords.VERBATIM))
                 .isEqualTo("rollout 7 STAGE stage 2 (paused) OFFERED=3 APPLIED=1: paused by ada");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COMMITTED, false, released",
+        "ABORTED, false, refused",
+        "COMMITTED, true, completed",
+        "ABORTED, true, failed"
+    })
+    void restartsWithoutARelease_areNeitherReleasedNorRefused(String phase, boolean pendingOnly, String word) {
+        var rollout = CliJson.object().put("number", 7).put("phase", phase).put("ended", true);
+        rollout.putObject("restart").put("pendingOnly", pendingOnly);
+        var response = CliJson.read(rollout, RolloutResponse.class);
+
+        assertThat(RolloutView.line(response, ApiWords.READABLE)).isEqualTo("rollout 7 " + word);
+        assertThat(RolloutView.line(response, ApiWords.VERBATIM)).isEqualTo("rollout 7 " + phase);
     }
 
     @Test

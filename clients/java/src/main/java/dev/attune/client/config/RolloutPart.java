@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class RolloutPart {
     private static final System.Logger LOG = System.getLogger(RolloutPart.class.getName());
 
-    private final Participation<ConfigSnapshot> core = new Participation<>(ConfigSnapshot::showsSameAs);
+    private final Participation<ConfigSnapshot> core = new Participation<>(
+            ConfigSnapshot::showsSameAs, state -> state.heldBack().isEmpty());
     private final Voting voting;
     private final Subscription subscription;
     private final RestartPart restarts;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,7 @@ public final class Participation<S> {
     private static final String STARTING = "it is still starting";
 
     private final BiPredicate<S, S> same;
+    private final Predicate<S> whole;
     // By rollout, the least recently used first.
     private final Map<Long, Talk<S>> talks = new LinkedHashMap<>(TALKS_MAX, 0.75f, true);
     private final ReceiptBook receipts = new ReceiptBook();
@@ -56,7 +58,13 @@ public final class Participation<S> {
      * @param same whether two states have the same content, regardless of revision
      */
     public Participation(BiPredicate<S, S> same) {
+        this(same, any -> true);
+    }
+
+    /** Creates the state machine of an instance that can hold rejected values back. A state is {@code whole} if it holds none back. */
+    public Participation(BiPredicate<S, S> same, Predicate<S> whole) {
         this.same = same;
+        this.whole = whole;
     }
 
     /**
@@ -94,6 +102,8 @@ public final class Participation<S> {
 
         boolean staged;
         boolean committed;
+        // Whether the accepted state keeps values of a state that is no longer active.
+        boolean outdated;
         // The id of its write, once a directive has named it.
         long write;
         // Whether this process has asked for a restart. A later update can hide the key that needs it.
@@ -228,6 +238,7 @@ public final class Participation<S> {
         talk.abstained = null;
         if (!reason.isEmpty()) return List.of(new Act.Say<>(reject(directive, reason)));
         talk.accepted = trial;
+        talk.outdated = false;
         talk.staged = false;
         return say(directive, Answer.Kind.ACCEPTED, "");
     }
@@ -340,7 +351,7 @@ public final class Participation<S> {
         if (same.test(current, next)) return Optional.of(current);
         for (Talk<S> talk : talks.values()) {
             S accepted = talk.accepted;
-            if (accepted != null && same.test(accepted, next)) return Optional.of(accepted);
+            if (accepted != null && !talk.outdated && same.test(accepted, next)) return Optional.of(accepted);
         }
         return findFormer(next);
     }
@@ -365,11 +376,13 @@ public final class Participation<S> {
      */
     public void inForce(@Nullable S before, S next) {
         vetoed = "";
-        if (before == null) return;
-        changedSinceStart |= !same.test(before, next);
+        if (before == null || same.test(before, next)) return;
+        changedSinceStart = true;
         for (Talk<S> talk : talks.values()) {
             S accepted = talk.accepted;
-            if (accepted != null && same.test(accepted, next) && !same.test(before, next)) talk.former = before;
+            if (accepted == null) continue;
+            if (same.test(accepted, next)) talk.former = before;
+            else talk.outdated = !whole.test(accepted);
         }
     }
 

@@ -31,7 +31,7 @@ final class RepeatedPublishTest {
         session.tick();
         members.greet();
         call = new FileClient(session, Duration.ofSeconds(10))
-                .publish(new Coordinate("prod", "orders", "default", "app.properties"), Bytes.utf8("size=2"), "");
+                .publish(new Coordinate("prod", "orders", "default", "app.properties"), Bytes.utf8("size=2"), "", 1);
     }
 
     @ParameterizedTest

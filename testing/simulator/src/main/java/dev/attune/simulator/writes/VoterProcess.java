@@ -28,7 +28,8 @@ final class VoterProcess {
     private final InstanceRef instance;
     private final Runnable onExit;
     private final RecordingApplication application;
-    private final Participation<SimConfig> participation = new Participation<>(SimConfig::hasSameReleases);
+    private final Participation<SimConfig> participation =
+            new Participation<>(SimConfig::hasSameReleases, SimConfig::isWhole);
 
     private final ArrayDeque<Runnable> listener = new ArrayDeque<>();
     private final ArrayDeque<Runnable> whileFrozen = new ArrayDeque<>();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("R13: what Attune says of a checked write is what the instances run")
 final class WriteSimulationTest {
@@ -25,6 +26,14 @@ final class WriteSimulationTest {
                             .failure())
                     .as("seed %d", seed)
                     .isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1798850266041142L, 1798850266182215L})
+    void acceptedProposal_bringsBackNoValueThatWasReplacedSinceTheVote(long seed) {
+        assertThat(WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), null)
+                        .failure())
+                .isNull();
     }
 
     @Test

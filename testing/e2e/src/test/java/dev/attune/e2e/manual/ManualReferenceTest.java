@@ -23,6 +23,8 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the reference pages cover the code: policy fields, functions, metrics, error codes and limits. */
 final class ManualReferenceTest {
@@ -36,6 +38,7 @@ final class ManualReferenceTest {
             "KiB", 1L << 10,
             "MiB", 1L << 20,
             "GiB", 1L << 30,
+            "second", 1_000L,
             "seconds", 1_000L,
             "minutes", 60_000L,
             "hours", 3_600_000L,
@@ -134,10 +137,11 @@ final class ManualReferenceTest {
                     .hasSize(1);
     }
 
-    @Test
-    void limitsPage_hasTheValuesOfTheCode() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/reference/limits.md", "docs/reference/rollouts.md"})
+    void limits_haveTheValuesOfTheCode(String page) throws Exception {
         List<Path> sources = SourceTree.find("main", PRODUCT);
-        List<MatchResult> rows = LIMIT.matcher(Files.readString(Page.root().resolve("docs/reference/limits.md")))
+        List<MatchResult> rows = LIMIT.matcher(Files.readString(Page.root().resolve(page)))
                 .results()
                 .toList();
 
@@ -146,9 +150,7 @@ final class ManualReferenceTest {
             long documented = Long.parseLong(row.group(1).replace(",", "")) * UNITS.getOrDefault(row.group(2), 1L);
             for (String constant : row.group(3).split(" ", -1))
                 assertThat(readConstant(sources, constant))
-                        .as(
-                                "%s is missing from the code or has another value; update docs/reference/limits.md",
-                                constant)
+                        .as("%s is missing from the code or has another value; update %s", constant, page)
                         .contains(documented);
         }
     }

@@ -9,12 +9,13 @@ import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts that call the API of a release keep working: each route is still there, with each of its parameters. */
 @Timeout(120)
@@ -22,11 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 final class ReleasedRoutesTest {
 
-    @ParameterizedTest
-    @ValueSource(strings = {"routes-0c429f6.txt", "routes-0b4cc7c4.txt", "routes-ecddaee0.txt"})
-    void everyReleasedRoute_isStillAnswered(String file, TestServer server) throws Exception {
+    @Test
+    void everyReleasedRoute_isStillAnswered(TestServer server) throws Exception {
+        Set<String> routes = new LinkedHashSet<>();
+        for (String file : List.of("routes-0c429f6.txt", "routes-0b4cc7c4.txt", "routes-ecddaee0.txt"))
+            routes.addAll(Recorded.lines(file));
         List<String> missing = new ArrayList<>();
-        for (String line : Recorded.lines(file)) {
+        for (String line : routes) {
             String[] parts = line.split(" ", -1);
             String query = parts.length > 2 ? parts[2] + "=1" : "";
             String answer = answer(server, parts[0], parts[1].replaceAll("\\{[a-z*]+}", "x") + query);

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * pipeline uses the planner. Inside the pipeline, the compiler enforces that a plan passes the gate.
  */
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
+@ArchTag("full")
 class OneGateTest {
     private static final String PIPELINE = "dev.attune.services.pipeline";
 

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -140,8 +141,15 @@ final class BeginExplorationTest {
         return now;
     }
 
+    @DisabledIfEnvironmentVariable(named = "ATTUNE_SHORT_RUN", matches = "true")
+    @Test
+    @Tag("full")
+    void sevenMembers_manyOrders() {
+        moreMembers_manyOrders(7);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 7})
+    @ValueSource(ints = {4, 5})
     @Tag("full")
     void moreMembers_manyOrders(int count) {
         long seed = new Random().nextLong();

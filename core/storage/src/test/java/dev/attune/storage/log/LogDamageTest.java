@@ -3,6 +3,7 @@ package dev.attune.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.storage.disk.CrashDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +94,8 @@ final class LogDamageTest {
         return changed;
     }
 
+    @OnlyInLongRun
+    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @DisplayName("G7: a flipped bit anywhere is refused or harmless, and never cuts what was synced")

@@ -9,10 +9,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares policies with fixed values, and prints a row of the table in benchmarks.md. {@code -Dattune.seeds} sets the runs. */
 @Tag("full")
@@ -25,8 +27,14 @@ class TuningScenariosTest {
             Scenario.Kind.RATE_LIMIT_SHORT_INCIDENTS,
             Scenario.Kind.RATE_LIMIT_IN_LARGE_STEPS);
 
+    /** The short run takes fewer scenarios, and not fewer seeds, because the limits are for the median of all seeds. */
+    static Stream<Scenario.Kind> listScenarios() {
+        int step = "true".equals(System.getenv("ATTUNE_SHORT_RUN")) ? 3 : 1;
+        return Stream.of(Scenario.Kind.values()).filter(kind -> kind.ordinal() % step == 0);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("listScenarios")
     void tuning_isNoWorseThanTheDeclaredValue_andNearTheBestOne(Scenario.Kind kind) {
         List<ScenarioRun> runs = LongStream.range(0, SEEDS)
                 .mapToObj(seed -> ScenarioRun.of(Scenario.of(kind, seed)))

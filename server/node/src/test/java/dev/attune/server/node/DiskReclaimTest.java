@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a whole node's directory and backup weigh once history was forgotten. */
 @Tag("full")
@@ -40,7 +40,7 @@ final class DiskReclaimTest {
     private Path directory;
 
     @ParameterizedTest
-    @EnumSource(Engine.class)
+    @MethodSource(TestedEngines.SOURCE)
     @Timeout(600)
     void forgottenHistory_leavesTheBackupAndTheDisk(Engine engine) throws Exception {
         NodeOptions options =

@@ -7,6 +7,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.signal.Signals;
 import dev.attune.consensus.MemberId;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
@@ -217,6 +218,7 @@ final class GuardedRolloutTest {
         }
     }
 
+    @OnlyInLongRun
     @Test
     void theDefaultGuards_readTheRequestMetricThatAnApplicationNames() throws Exception {
         String settings = "/api/v1/envs/prod/apps/named/signals/settings";
@@ -229,6 +231,7 @@ final class GuardedRolloutTest {
         }
     }
 
+    @OnlyInLongRun
     @Test
     @DisplayName("a release with a new kind of error is found and taken back")
     void releaseWithNewErrors_isRolledBack() throws Exception {
@@ -245,6 +248,7 @@ final class GuardedRolloutTest {
         }
     }
 
+    @OnlyInLongRun
     @Test
     @DisplayName("a release that fails two in a hundred requests is found and taken back")
     void failingRelease_isRolledBack() throws Exception {
@@ -255,6 +259,7 @@ final class GuardedRolloutTest {
         }
     }
 
+    @OnlyInLongRun
     @Test
     @DisplayName("a release beside a deployment is left to a person, who is told of it")
     void releaseBesideADeployment_isNotJudged() throws Exception {

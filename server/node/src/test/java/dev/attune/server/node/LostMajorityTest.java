@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three real nodes that lose members. */
 @Timeout(240)
@@ -87,7 +87,7 @@ final class LostMajorityTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Engine.class)
+    @MethodSource(TestedEngines.SOURCE)
     void restartedNode_isReadyOnlyWithTheWritesThatItMissed(Engine engine) throws Exception {
         startThree(engine);
         nodes.get(2).close();
@@ -103,7 +103,7 @@ final class LostMajorityTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Engine.class)
+    @MethodSource(TestedEngines.SOURCE)
     void removalThatBreaksTheMajority_isRefused_andTheLastNodeCanBeBackedUp(Engine engine) throws Exception {
         startThree(engine);
         nodes.get(2).close();

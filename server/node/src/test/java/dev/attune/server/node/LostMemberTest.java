@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Members that no leader turns to any more, in clusters of three real nodes. */
 @Timeout(240)
@@ -63,7 +63,7 @@ final class LostMemberTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Engine.class)
+    @MethodSource(TestedEngines.SOURCE)
     void memberThatWasTakenOut_saysSoAndWhatToDo(Engine engine) throws Exception {
         startThree(engine);
         MemberId gone = members.get(LOST).id();
@@ -85,7 +85,7 @@ final class LostMemberTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Engine.class)
+    @MethodSource(TestedEngines.SOURCE)
     void memberThatHasMoved_isFoundAgain(Engine engine) throws Exception {
         startThree(engine);
 

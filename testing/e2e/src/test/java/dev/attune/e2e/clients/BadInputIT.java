@@ -3,6 +3,7 @@ package dev.attune.e2e.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.rest.RawHttp;
 import dev.attune.model.Bytes;
 import dev.attune.ports.Ports;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class BadInputIT {
     private static final long SEED = Long.getLong("attune.seed", 1);
-    private static final int TRIES = Integer.getInteger("attune.tries", 150);
+    private static final int TRIES = Integer.getInteger("attune.tries", RunScope.choose(40, 150));
     private static final List<String> ODD = List.of(
             "",
             "%",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.testkit.TestServer;
@@ -69,6 +70,7 @@ final class GeneratedClientIT {
                 .hasContent(generated);
     }
 
+    @OnlyInLongRun
     @Test
     void generatedClient_compilesAndManagesAFile() throws Exception {
         Path modules = Files.createSymbolicLink(directory.resolve("node_modules"), SCRIPTS.resolve("node_modules"));

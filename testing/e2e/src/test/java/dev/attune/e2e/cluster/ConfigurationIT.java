@@ -8,6 +8,7 @@ import dev.attune.cli.output.Terminal;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.BoundRecord;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.model.config.InstanceSpec;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The configuration centre as people use it: commands against three processes, each command at another node. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@OnlyInLongRun
 class ConfigurationIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

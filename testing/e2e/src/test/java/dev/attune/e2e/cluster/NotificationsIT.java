@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Notifications of a real cluster, configured with the CLI and received on loopback. */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnlyInLongRun
 final class NotificationsIT {
     private static final Duration WAIT = Duration.ofMinutes(2);
 

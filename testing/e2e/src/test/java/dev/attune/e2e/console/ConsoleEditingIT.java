@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.options.FilePayload;
 import dev.attune.client.config.Config;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.RunScope;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,8 @@ class ConsoleEditingIT extends ConsoleFixture {
         Random random = new Random(seed);
         int turn = random.nextInt(12);
         browser.open("search");
-        for (String format : TEMPLATES.keySet().stream().sorted().toList()) {
+        List<String> formats = TEMPLATES.keySet().stream().sorted().toList();
+        for (String format : RunScope.choose(List.of("yaml"), formats)) {
             for (String view : format.equals("txt") ? List.of("text") : List.of("table", "text")) {
                 List<String> ends = List.of(
                                 List.of("\r\n"),

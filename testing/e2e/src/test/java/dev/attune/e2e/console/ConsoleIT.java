@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import dev.attune.client.config.Config;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -186,6 +187,7 @@ class ConsoleIT extends ConsoleFixture {
     }
 
     /** A browser opens at most six connections to one server, so the tabs must share their event stream. */
+    @OnlyInLongRun
     @Test
     void eightTabs_allShowANewRelease() {
         server.put("staging", "tabs", "a.yaml", "text: first-value\n");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.facades.RunningFacade;
 import dev.attune.facades.etcd.Etcd;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs("etcd")
 final class EtcdFacadeDifferentialIT {
-    private static final int REQUESTS = Integer.getInteger("attune.differential.requests", 2_000);
+    private static final int REQUESTS = Integer.getInteger("attune.differential.requests", RunScope.choose(600, 2_000));
     private static final long SEED = Long.getLong("attune.differential.seed", 4711);
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.BoundRecord;
 import dev.attune.client.config.Config;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -118,6 +119,7 @@ final class FilesIT {
         assertThat(centre.everywhere("get", address)).isEqualTo(plain(edited));
     }
 
+    @OnlyInLongRun
     @Test
     void largestFile_goesEveryWayThatASmallOneGoes() throws Exception {
         String address = "large/orders/app.properties";

@@ -11,6 +11,8 @@ import dev.attune.client.config.Config;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.e2e.manual.Page;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import dev.attune.model.Bytes;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The example pipelines with the trust rules of their guide, against a node with one running instance. */
 @Needs({"git", "curl", "jq"})
@@ -83,8 +86,13 @@ final class PipelinesIT {
         return node.ok("", line.split(" +", -1));
     }
 
+    static List<String> listIssuers() {
+        String gitHub = "https://token.actions.githubusercontent.com";
+        return RunScope.choose(List.of(gitHub), List.of(gitHub, "https://gitlab.com"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"https://token.actions.githubusercontent.com", "https://gitlab.com"})
+    @MethodSource("listIssuers")
     void pullRequest_getsAComment_andItsMergeIsApprovedByWhoeverMerged(String issuer) throws Exception {
         for (String line : Files.readString(Page.root().resolve("docs/use/pipelines.md"))
                 .replace("\\\n", "")
@@ -172,6 +180,7 @@ final class PipelinesIT {
         return Digests.sha256(Bytes.wrap(archive));
     }
 
+    @OnlyInLongRun
     @Test
     void waitingJob_renewsItsToken_andReportsAnOpenOutcomeIfThatExpires() throws Exception {
         ok("trust put job --issuer " + service.url() + " --subject job --grant prod/*/*:edit,release");

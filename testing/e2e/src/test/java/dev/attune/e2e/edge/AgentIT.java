@@ -69,6 +69,7 @@ final class AgentIT {
         cluster.close();
     }
 
+    @OnlyInLongRun
     @Test
     void releasesDuringAReload_areCoalesced() throws Exception {
         put("quick", "a.conf", "0");
@@ -157,6 +158,7 @@ final class AgentIT {
         assertThat(other.resolve("a.conf")).hasContent("good");
     }
 
+    @OnlyInLongRun
     @Test
     void exec_restartsWithTheOldValuesWhenTheProgramDies_stopsItsChildrenAndForwardsSignals() throws Exception {
         Path trail = Files.createFile(directory.resolve("trail"));
@@ -210,6 +212,7 @@ final class AgentIT {
         assertThat(attune.runOrFail("get", "checked/exec/app.properties")).contains("n=2");
     }
 
+    @OnlyInLongRun
     @Test
     @Needs("python3")
     void exec_waitsUntilTheProgramListensAgain_andSurvivesOneThatCrashesInstead() throws Exception {
@@ -257,6 +260,7 @@ final class AgentIT {
         }
     }
 
+    @OnlyInLongRun
     @Test
     void execThatDoesNotRestart_isListedUntilTheValueReturns() throws Exception {
         put("once", "app.properties", "port=1");
@@ -350,6 +354,7 @@ final class AgentIT {
         }
     }
 
+    @OnlyInLongRun
     @Test
     void restartedAgent_keepsTheLastWorkingRelease_andReportsARejectedDeletion() throws Exception {
         Path home = directory.resolve("again");
@@ -383,6 +388,7 @@ final class AgentIT {
         assertThat(rest.json("GET", "/api/v1/attention", "").toString()).contains("deletion rejected");
     }
 
+    @OnlyInLongRun
     @Test
     void restartedExec_runsTheLastWorkingRelease_withAndWithoutAServer() throws Exception {
         Path trail = Files.createFile(directory.resolve("starts"));
@@ -482,6 +488,7 @@ final class AgentIT {
         assertThat(poller.send("GET", path, "").statusCode()).isEqualTo(200);
     }
 
+    @OnlyInLongRun
     @Test
     void referencedAndLongSecrets_makeAFilePrivate_butOtherReferencesDoNot() throws Exception {
         put("refs", "db.yaml", "host: db1\npassword: '{secret}hunter22'");

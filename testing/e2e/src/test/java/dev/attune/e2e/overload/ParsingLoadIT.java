@@ -127,6 +127,7 @@ final class ParsingLoadIT {
         }
     }
 
+    @OnlyInLongRun
     @Test
     void unfinishedRollouts_areRefusedAboveTheirPool_untilOthersEnd() throws Exception {
         String rollouts = "/api/v1/envs/prod/rollouts";

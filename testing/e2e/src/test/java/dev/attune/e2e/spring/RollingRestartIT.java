@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.guarded.OrdersProcess;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.process.ProcessLauncher;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three instances of the sample service, each under a supervisor loop, behind nginx and under load. */
 @Needs("nginx")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@OnlyInLongRun
 final class RollingRestartIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final String FILE = "orders/application.properties";

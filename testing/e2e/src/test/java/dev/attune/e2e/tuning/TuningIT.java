@@ -3,6 +3,7 @@ package dev.attune.e2e.tuning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * signals have been missing for long enough, counted from the first tick under the first leader.
  */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@OnlyInLongRun
 final class TuningIT {
     private static final long TICK_MILLIS = 1_000;
     private static final Duration MISSING_FOR = Duration.ofSeconds(15);

@@ -3,9 +3,11 @@ package dev.attune.server;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.http.Json;
 import dev.attune.model.text.UrlCredentials;
+import dev.attune.services.audit.WriteLog;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Formatter;
@@ -53,16 +55,25 @@ final class LogFormat extends Formatter {
 
     @Override
     public String format(LogRecord record) {
-        if (json) return json(record);
+        String time = Instant.ofEpochMilli(record.getMillis()).toString();
+        StringBuilder lines = new StringBuilder();
+        for (String each : listMessages(record)) {
+            String message = UrlCredentials.hide(each);
+            lines.append(json ? json(record, time, message) : text(record, time, message));
+        }
+        return lines.toString();
+    }
+
+    private static String text(LogRecord record, String time, String message) {
         StringBuilder line = new StringBuilder(160)
                 .append("time=")
-                .append(Instant.ofEpochMilli(record.getMillis()))
+                .append(time)
                 .append(" level=")
                 .append(level(record.getLevel()))
                 .append(" logger=")
                 .append(record.getLoggerName())
                 .append(' ');
-        escape(line, message(record));
+        escape(line, message);
         if (record.getThrown() != null) {
             line.append(" error=\"");
             escape(line, trace(record.getThrown()));
@@ -71,10 +82,9 @@ final class LogFormat extends Formatter {
         return line.append('\n').toString();
     }
 
-    private String json(LogRecord record) {
-        String message = message(record);
+    private static String json(LogRecord record, String time, String message) {
         ObjectNode line = Json.object()
-                .put("time", Instant.ofEpochMilli(record.getMillis()).toString())
+                .put("time", time)
                 .put("level", level(record.getLevel()))
                 .put("logger", record.getLoggerName());
         if (message.startsWith("event=")) line.put("event", message.split("[= ]", 3)[1]);
@@ -83,8 +93,11 @@ final class LogFormat extends Formatter {
         return Json.write(line).toUtf8() + "\n";
     }
 
-    private String message(LogRecord record) {
-        return UrlCredentials.hide(String.valueOf(formatMessage(record)));
+    private List<String> listMessages(LogRecord record) {
+        Object[] parameters = record.getParameters();
+        if (parameters != null && parameters.length == 1 && parameters[0] instanceof WriteLog.Lines lines)
+            return lines.messages();
+        return List.of(String.valueOf(formatMessage(record)));
     }
 
     private static String trace(Throwable thrown) {

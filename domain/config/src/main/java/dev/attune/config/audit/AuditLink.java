@@ -1,14 +1,19 @@
 package dev.attune.config.audit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.SystemKeys;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An audit record in the hash chain. Altering, removing or moving a link invalidates every later hash.
+ * An audit record in the hash chain. Altering, removing or moving a link invalidates every later hash. Before format 5, a link is stored like this,
+ * with a copy of its record. Later ones are read from a {@link ChainPage}.
  *
  * @param number 1, 2, 3 … without gaps
  * @param revision the store revision of the recorded change
@@ -18,19 +23,18 @@ import dev.attune.model.kv.SystemKeys;
 public record AuditLink(long number, long revision, String previous, String hash, AuditRecord record) {
     private static final String LOG = "audit/log/";
 
-    /** Creates the link that follows the link with the hash {@code previous}. */
+    /** Creates the link that follows the link with the hash {@code previous}, in the form before format 5. */
     public static AuditLink after(String previous, long number, long revision, AuditRecord record) {
-        return new AuditLink(number, revision, previous, hash(previous, number, revision, record), record);
+        // Some versions that verify this form do not know the record of a write.
+        String hash =
+                computeHash(previous, number, revision, record.withWrite(null).encode());
+        return new AuditLink(number, revision, previous, hash, record);
     }
 
-    private static String hash(String previous, long number, long revision, AuditRecord record) {
-        Bytes head = Bytes.utf8(previous + "\n" + number + "\n" + revision + "\n");
-        return Digests.sha256(head.concat(record.withWrite(null).encode()));
-    }
-
-    /** Returns whether the hash matches the other fields. */
-    public boolean intact() {
-        return hash.equals(hash(previous, number, revision, record));
+    /** Returns the hash of a link to an encoded record. */
+    public static String computeHash(String previous, long number, long revision, Bytes record) {
+        return Digests.sha256(
+                Bytes.utf8(previous + "\n" + number + "\n" + revision + "\n").concat(record));
     }
 
     /** Returns the store key. */
@@ -56,14 +60,28 @@ public record AuditLink(long number, long revision, String previous, String hash
     }
 
     /**
+     * The part of the chain that is in pages. Its records are ordered by revision and id, and all later records are pending.
+     *
+     * @param after the number of the last link before the pages; 0 for none
+     * @param revision the revision of the last record
+     * @param id the id of the last record
+     */
+    public record PagedPart(long after, long revision, String id) {}
+
+    /**
      * The end of the chain.
      *
      * @param number the number of the last link; 0 for none
      * @param hash the hash of the last link; empty for none
+     * @param paged null until a link is stored in a page
      */
-    public record Head(long number, String hash) {
+    public record Head(long number, String hash, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PagedPart paged) {
         /** The head of an empty chain. */
         public static final Head EMPTY = new Head(0, "");
+
+        public Head(long number, String hash) {
+            this(number, hash, null);
+        }
 
         /** Returns the store key. */
         public static Bytes key() {
@@ -81,8 +99,9 @@ public record AuditLink(long number, long revision, String previous, String hash
             return Records.write(this);
         }
 
-        public static Head decode(Bytes stored) {
-            return Records.read(stored, Head.class);
+        /** Decodes a head; that of an empty chain if its key does not exist. */
+        public static Head read(Optional<KeyValue> stored) {
+            return stored.map(each -> Records.read(each.value(), Head.class)).orElse(EMPTY);
         }
     }
 }

@@ -19,6 +19,7 @@ import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.auth.LoginService;
 import dev.attune.services.auth.PasswordHasher;
 import dev.attune.services.auth.TokenService;
@@ -64,6 +65,7 @@ final class StoredFormatsTest {
                 assertThat(value(reads, "engine")).isEqualTo(engine.toString());
                 assertThat(releases(reads)).hasSize(4);
                 assertThat(reads.compatibilityLevel().number()).isZero();
+                assertAuditChainIsIntact(reads);
                 Operation put = Operation.Put.of(Bytes.utf8("later" + start), Bytes.utf8("x"));
                 reads.run(new Operation.Txn(List.of(), List.of(put), List.of()));
             }
@@ -140,7 +142,9 @@ final class StoredFormatsTest {
                         .filteredOn(each -> each.name().equals("yaml-tags-refused"))
                         .flatExtracting(LevelPreview.Behavior::affected)
                         .containsExactly("prod/orders/default/application.yaml");
+                assertAuditChainIsIntact(reads);
                 if (start == 1) levels.set(ada, 5);
+                assertAuditChainIsIntact(reads);
                 levels.set(ada, 2);
             }
             assertThat(Files.readString(identity).equals(unmarked)).isEqualTo(start == 0);
@@ -173,11 +177,19 @@ final class StoredFormatsTest {
                 assertThat(releases(reads)).hasSize(3);
                 assertThat(value(reads, "plain")).isEqualTo("value");
                 assertThat(reads.compatibilityLevel().number()).isEqualTo(3);
+                assertAuditChainIsIntact(reads);
             }
             assertThat(Files.readString(identity)).contains("format 3").isEqualTo(marked);
             // The second start replays the log.
             MvRevisionStore.delete(DataDirectory.state(directory));
         }
+    }
+
+    private static void assertAuditChainIsIntact(KeyspaceClient reads) {
+        AuditTrail.Verdict verdict = new AuditTrail(reads, new Audit(Clock.systemUTC()))
+                .verify(new Principal("ada", Optional.of(Role.ADMIN), "id"));
+        assertThat(verdict.problem()).isEmpty();
+        assertThat(verdict.links()).isPositive();
     }
 
     private static String value(KeyspaceClient reads, String key) throws Exception {

@@ -37,7 +37,7 @@ public final class Audit {
     public Operation record(String who, String action, String target, String detail) {
         String unique = run + HexFormat.of().toHexDigits((int) count.incrementAndGet());
         AuditRecord record = AuditRecord.of(clock.millis(), unique, who, action, target, detail);
-        return Operation.Put.of(record.waitingKey(), record.encode());
+        return Operation.Put.of(AuditRecord.key(record.id()), record.encode());
     }
 
     /**

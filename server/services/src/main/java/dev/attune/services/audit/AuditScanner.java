@@ -3,6 +3,7 @@ package dev.attune.services.audit;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.model.Bytes;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.keyspace.StoreView;
 import java.nio.charset.StandardCharsets;
@@ -48,19 +49,23 @@ public final class AuditScanner {
         this.beforeRevision = beforeRevision;
         this.sinceMillis = sinceMillis;
         this.text = text;
-        this.first = readNumber(AuditLink.Head.removedKey()) + 1;
-        long last = readNumber(AuditLink.Head.key());
-        this.end = beforeRevision > view.revision() ? last + 1 : findEnd(last + 1);
-        // Until a compaction, a read of the whole range would pass over every record that has ever waited.
-        for (KeyValue each :
-                view.range(AuditRecord.waitingSince(Math.min(sinceMillis, LATEST_MILLIS) - DISORDER_MILLIS)))
+        this.first = AuditLink.Head.read(view.get(AuditLink.Head.removedKey())).number() + 1;
+        AuditLink.Head head = AuditLink.Head.read(view.get(AuditLink.Head.key()));
+        this.end = beforeRevision > view.revision() ? head.number() + 1 : findEnd(head.number() + 1);
+        for (KeyValue each : readUnchained(head))
             if (matches(each)) add(each.createRevision(), AuditRecord.decode(each.value()));
     }
 
-    private long readNumber(Bytes key) {
-        return view.get(key)
-                .map(each -> AuditLink.Head.decode(each.value()).number())
-                .orElse(0L);
+    private List<KeyValue> readUnchained(AuditLink.Head head) {
+        // Until a compaction, a read of the whole range would pass over every record that was copied and deleted.
+        KeyRange wanted = AuditRecord.rangeSince(Math.min(sinceMillis, LATEST_MILLIS) - DISORDER_MILLIS);
+        if (head.paged() == null) return view.range(wanted);
+        List<Bytes> keys = PendingRecords.listAfter(view.store(), head, view.level()).stream()
+                .filter(wanted::contains)
+                .toList();
+        List<KeyValue> records = new ArrayList<>();
+        for (KeyValue each : view.getAll(keys)) if (each != null) records.add(each);
+        return records;
     }
 
     /** Returns the number of the first link that is not before the revision. */
@@ -69,8 +74,8 @@ public final class AuditScanner {
         long high = max;
         while (low < high) {
             long middle = (low + high) >>> 1;
-            if (view.range(AuditLink.range(middle, middle + 1)).stream()
-                    .allMatch(each -> AuditLink.decode(each.value()).revision() < beforeRevision)) low = middle + 1;
+            if (StoredLink.read(view, middle, middle + 1).stream()
+                    .allMatch(each -> each.decode().revision() < beforeRevision)) low = middle + 1;
             else high = middle;
         }
         return low;
@@ -107,16 +112,16 @@ public final class AuditScanner {
 
     private void readBatch() {
         long from = Math.max(first, end - BATCH);
-        List<KeyValue> links = view.range(AuditLink.range(from, end));
+        List<StoredLink> links = StoredLink.read(view, from, end);
         end = from;
         if (links.isEmpty()) return;
         scanned += links.size();
-        for (KeyValue each : links) {
-            if (!matches(each)) continue;
-            AuditLink link = AuditLink.decode(each.value());
+        for (StoredLink each : links) {
+            if (!matches(each.stored())) continue;
+            AuditLink link = each.decode();
             add(link.revision(), link.record());
         }
-        AuditLink oldest = AuditLink.decode(links.get(0).value());
+        AuditLink oldest = links.get(0).decode();
         oldestRevision = oldest.revision();
         oldestMillis = oldest.record().timeMillis();
         passedStart = oldestMillis < sinceMillis - DISORDER_MILLIS;

@@ -5,17 +5,16 @@ import dev.attune.access.Principal;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.config.audit.ChainPage;
 import dev.attune.config.audit.RollbackRecord;
 import dev.attune.config.audit.WriteResult;
-import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
-import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,13 +24,12 @@ import java.util.Optional;
  * transactions would serialize all writes of the cluster.
  */
 public final class AuditTrail {
-    // Two operations per record and one for the head must stay within the store's limit of 128.
-    private static final int SEALED_AT_ONCE = 60;
-    private static final int READ_AT_ONCE = 3_000;
+
     private static final int PAGE = 500;
     // The maximum number of links that are scanned for one page.
     private static final int SCANNED_MAX = 20_000;
-    private static final int REMOVED_AT_ONCE = 1_000;
+    // One operation per record and four more must stay within the store's limit of 128.
+    private static final int REMOVED_AT_ONCE = 120;
 
     private final KeyspaceClient reads;
     private final Audit audit;
@@ -69,44 +67,11 @@ public final class AuditTrail {
      * conditional on the chain's head.
      */
     public void seal() {
-        Operation.Range keys = Operation.Range.of(AuditRecord.waiting())
-                .withView(Operation.View.KEYS_ONLY)
-                .withLimit(READ_AT_ONCE);
-        List<Bytes> waiting;
-        do {
-            waiting = reads.found(keys, ReadLevel.LINEARIZABLE).keyValues().stream()
-                    .sorted(Comparator.comparingLong(KeyValue::createRevision).thenComparing(KeyValue::key))
-                    .map(KeyValue::key)
-                    .toList();
-        } while (!waiting.isEmpty() && append(waiting) && waiting.size() == READ_AT_ONCE);
+        new ChainAppender(reads).appendPending();
     }
 
-    /** Returns false if another member appended first. */
-    private boolean append(List<Bytes> waiting) {
-        Optional<KeyValue> stored = head();
-        AuditLink.Head head = end(stored);
-        long headRevision = stored.map(KeyValue::modRevision).orElse(0L);
-        for (int from = 0; from < waiting.size(); from += SEALED_AT_ONCE) {
-            List<Operation> writes = new ArrayList<>();
-            List<AuditRecord> appended = new ArrayList<>();
-            for (KeyValue each : reads.keys(
-                    waiting.subList(from, Math.min(from + SEALED_AT_ONCE, waiting.size())), ReadLevel.STALE)) {
-                if (each == null) return false;
-                AuditLink link = AuditLink.after(
-                        head.hash(), head.number() + 1, each.createRevision(), AuditRecord.decode(each.value()));
-                writes.add(Operation.Put.of(link.key(), link.encode()));
-                writes.add(Operation.Delete.of(each.key()));
-                appended.add(link.record());
-                head = new AuditLink.Head(link.number(), link.hash());
-            }
-            writes.add(Operation.Put.of(AuditLink.Head.key(), head.encode()));
-            Compare same = Compare.modRevisionIs(AuditLink.Head.key(), headRevision);
-            KeyspaceClient.Done done = reads.run(new Operation.Txn(List.of(same), writes, List.of()));
-            if (!done.succeeded()) return false;
-            headRevision = done.revision();
-            appended.forEach(WriteLog::logUnchecked);
-        }
-        return true;
+    private List<StoredLink> readLinks(long from, long to) {
+        return new Transactions(reads).read(ReadLevel.LINEARIZABLE, view -> StoredLink.read(view, from, to));
     }
 
     private Optional<KeyValue> head() {
@@ -123,32 +88,30 @@ public final class AuditTrail {
      */
     public void trim() {
         boolean more = true;
-        while (more) more = trimOnce(settings(), end(head()), removed());
+        while (more) more = trimOnce(settings(), AuditLink.Head.read(head()), removed());
     }
 
     /** Returns whether it removed links. */
     private boolean trimOnce(AuditSettings settings, AuditLink.Head head, Optional<KeyValue> removedKey) {
         if (settings.keepRecords() == 0) return false;
-        long from = end(removedKey).number() + 1;
+        long from = AuditLink.Head.read(removedKey).number() + 1;
         long last = Math.min(head.number() - settings.keepRecords(), from + REMOVED_AT_ONCE - 1);
         if (last < from) return false;
-        List<KeyValue> found = reads.range(AuditLink.range(last, last + 1), ReadLevel.LINEARIZABLE);
+        List<StoredLink> found = readLinks(from, last + 1);
         // A corrupt chain is left unchanged for investigation.
-        if (found.isEmpty()) return false;
-        AuditLink link = AuditLink.decode(found.get(0).value());
+        if (found.size() != last - from + 1) return false;
+        AuditLink link = found.get(found.size() - 1).decode();
         Compare same = Compare.modRevisionIs(
                 AuditLink.Head.removedKey(),
                 removedKey.map(KeyValue::modRevision).orElse(0L));
-        List<Operation> writes = List.of(
-                new Operation.Delete(AuditLink.range(from, last + 1), false),
+        List<Operation> writes = new ArrayList<>(List.of(
+                new Operation.Delete(ChainPage.before(last + 1), false),
                 new Operation.Delete(WriteResult.before(link.revision()), false),
                 new Operation.Delete(RollbackRecord.between(0, link.record().timeMillis() + 1), false),
-                Operation.Put.of(AuditLink.Head.removedKey(), new AuditLink.Head(last, link.hash()).encode()));
+                Operation.Put.of(AuditLink.Head.removedKey(), new AuditLink.Head(last, link.hash()).encode())));
+        for (StoredLink each : found)
+            writes.add(Operation.Delete.of(each.stored().key()));
         return reads.run(new Operation.Txn(List.of(same), writes, List.of())).succeeded();
-    }
-
-    private static AuditLink.Head end(Optional<KeyValue> stored) {
-        return stored.map(each -> AuditLink.Head.decode(each.value())).orElse(AuditLink.Head.EMPTY);
     }
 
     /**
@@ -192,17 +155,16 @@ public final class AuditTrail {
         caller.require(Permission.ADMIN);
         seal();
         Optional<KeyValue> found = head();
-        long newest = end(found).number();
+        long newest = AuditLink.Head.read(found).number();
         long end = before <= 0 ? newest + 1 : Math.min(before, newest + 1);
         int atOnce = criteria.equals(Criteria.ALL) ? limit : PAGE;
         return readOlder(criteria, end, limit, atOnce, Math.max(1, end - SCANNED_MAX), new ArrayList<>());
     }
 
     private Page readOlder(Criteria criteria, long end, int limit, int atOnce, long last, List<AuditLink> links) {
-        KeyRange range = AuditLink.range(Math.max(1, end - atOnce), Math.max(1, end));
-        List<KeyValue> all = reads.range(range, ReadLevel.LINEARIZABLE);
+        List<StoredLink> all = readLinks(Math.max(1, end - atOnce), Math.max(1, end));
         for (int i = all.size() - 1; i >= 0; i--) {
-            AuditLink link = AuditLink.decode(all.get(i).value());
+            AuditLink link = all.get(i).decode();
             if (criteria.matches(link.record())) links.add(link);
             if (links.size() == limit) return page(links, link.number());
         }
@@ -234,7 +196,7 @@ public final class AuditTrail {
     private Verdict verify() {
         seal();
         Optional<KeyValue> removed = removed();
-        Found found = verify(end(head()), end(removed));
+        Found found = verify(AuditLink.Head.read(head()), AuditLink.Head.read(removed));
         return verifyAgainIfTrimmed(found);
     }
 
@@ -242,7 +204,7 @@ public final class AuditTrail {
     private Verdict verifyAgainIfTrimmed(Found found) {
         if (found.verdict().problem().isEmpty()) return found.verdict();
         Optional<KeyValue> now = removed();
-        return end(now).number() > found.from() ? verify() : found.verdict();
+        return AuditLink.Head.read(now).number() > found.from() ? verify() : found.verdict();
     }
 
     /** The result for the links after number {@code from}. */
@@ -251,12 +213,11 @@ public final class AuditTrail {
     private Found verify(AuditLink.Head head, AuditLink.Head from) {
         AuditLink.Head at = from;
         while (at.number() != head.number()) {
-            KeyRange range = AuditLink.range(at.number() + 1, Math.min(at.number() + PAGE, head.number()) + 1);
-            List<KeyValue> page = reads.range(range, ReadLevel.LINEARIZABLE);
+            List<StoredLink> page = readLinks(at.number() + 1, Math.min(at.number() + PAGE, head.number()) + 1);
             if (page.isEmpty()) return found(head, from, at, "link " + (at.number() + 1) + " is missing");
-            for (KeyValue each : page) {
-                AuditLink link = AuditLink.decode(each.value());
-                String problem = problem(at, link);
+            for (StoredLink each : page) {
+                AuditLink link = each.decode();
+                String problem = problem(at, link, each.isIntact());
                 if (!problem.isEmpty()) return found(head, from, at, problem);
                 at = new AuditLink.Head(link.number(), link.hash());
             }
@@ -273,9 +234,9 @@ public final class AuditTrail {
         return new Found(verdict, from.number());
     }
 
-    private static String problem(AuditLink.Head at, AuditLink link) {
+    private static String problem(AuditLink.Head at, AuditLink link, boolean intact) {
         if (link.number() != at.number() + 1) return "link " + (at.number() + 1) + " is missing";
         if (!link.previous().equals(at.hash())) return "link " + link.number() + " does not follow the one before";
-        return link.intact() ? "" : "link " + link.number() + " was altered";
+        return intact ? "" : "link " + link.number() + " was altered";
     }
 }

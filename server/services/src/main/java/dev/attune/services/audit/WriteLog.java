@@ -3,6 +3,7 @@ package dev.attune.services.audit;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.model.config.Coordinate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,27 +17,43 @@ public final class WriteLog {
 
     private WriteLog() {}
 
-    public static void log(String outcome, String author, String files, String reason) {
-        String quoted = '"' + CONTROL.matcher(reason.replace('"', '\'')).replaceAll(" ") + '"';
-        LOG.log(
-                System.Logger.Level.INFO,
-                "event=write-" + outcome + " author=" + author + " files=" + files + " reason=" + quoted);
+    /** The only parameter of a log record that stands for several lines, which a node writes with one system call. */
+    public record Lines(List<String> messages) {
+        @Override
+        public String toString() {
+            return String.join("\n", messages);
+        }
     }
 
-    /** Logs a write that asked no instance. This happens when its record is appended to the chain, so that the writer does not wait for the log. */
-    static void logUnchecked(AuditRecord record) {
-        WriteRecord write = record.write();
-        if (write == null || write.awaited()) return;
-        List<WriteRecord.Edit> files = write.files();
-        // Policies log their own steps.
-        if (files != null && files.stream().allMatch(each -> each.action() == WriteRecord.Action.TUNING)) return;
-        log(
-                "unchecked",
-                record.who(),
-                files == null
-                        ? write.environment() + "/..."
-                        : nameFiles(files.stream().map(WriteRecord.Edit::file)),
-                "no instance was asked");
+    public static void log(String outcome, String author, String files, String reason) {
+        LOG.log(
+                System.Logger.Level.INFO,
+                toLine(
+                        outcome,
+                        author,
+                        files,
+                        CONTROL.matcher(reason.replace('"', '\'')).replaceAll(" ")));
+    }
+
+    private static String toLine(String outcome, String author, String files, String reason) {
+        return "event=write-" + outcome + " author=" + author + " files=" + files + " reason=\"" + reason + '"';
+    }
+
+    /** Logs the writes that asked no instance. This happens when their records are appended to the chain, so that no writer waits for the log. */
+    static void logUnchecked(List<AuditRecord> records) {
+        List<String> lines = new ArrayList<>();
+        for (AuditRecord record : records) {
+            WriteRecord write = record.write();
+            if (write == null || write.awaited()) continue;
+            List<WriteRecord.Edit> files = write.files();
+            // Policies log their own steps.
+            if (files != null && files.stream().allMatch(each -> each.action() == WriteRecord.Action.TUNING)) continue;
+            String names = files == null
+                    ? write.environment() + "/..."
+                    : nameFiles(files.stream().map(WriteRecord.Edit::file));
+            lines.add(toLine("unchecked", record.who(), names, "no instance was asked"));
+        }
+        if (!lines.isEmpty()) LOG.log(System.Logger.Level.INFO, "{0}", new Lines(lines));
     }
 
     /** Returns the first few addresses. */

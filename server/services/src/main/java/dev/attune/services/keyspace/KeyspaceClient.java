@@ -128,6 +128,11 @@ public final class KeyspaceClient {
         }
     }
 
+    /** Reads or counts several ranges at one revision. */
+    public Done readTogether(List<Operation> ranges, ReadLevel level) {
+        return Done.of(keyspace.readBlocking(new Operation.Txn(List.of(), ranges, List.of()), level));
+    }
+
     /** Reads the first key of each of up to 64 ranges, at one revision. */
     public Firsts all(List<Operation> ranges, ReadLevel level) {
         if (ranges.size() > BATCH)

@@ -117,6 +117,11 @@ public final class StoreView {
         return seenApplications;
     }
 
+    /** Returns the store for a read outside this view. */
+    public KeyspaceClient store() {
+        return store;
+    }
+
     /** Returns the level for a read outside this view that must not be older than the view. */
     public ReadLevel level() {
         return revision == 0 ? firstLevel : ReadLevel.atLeast(revision);

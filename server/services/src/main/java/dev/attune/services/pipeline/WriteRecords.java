@@ -34,7 +34,7 @@ public final class WriteRecords {
     // Dozens of records are appended to the chain in one transaction.
     private static final int BYTES_MAX = 24 << 10;
     private static final KeyRange CHANGES = Change.all();
-    private static final KeyRange AUDIT_RECORDS = AuditRecord.waiting();
+    private static final KeyRange AUDIT_RECORDS = AuditRecord.range();
 
     private WriteRecords() {}
 
@@ -110,10 +110,9 @@ public final class WriteRecords {
         for (int i = operations.size() - 1; i >= 0; i--) {
             if (!(operations.get(i) instanceof Operation.Put put) || !AUDIT_RECORDS.contains(put.key())) continue;
             List<Operation> all = new ArrayList<>(operations);
-            AuditRecord record = AuditRecord.decode(put.value());
-            Bytes extended = record.withWrite(write).encode();
+            Bytes extended = AuditRecord.setWrite(put.value(), write);
             if (extended.size() - put.value().size() > BYTES_MAX)
-                extended = record.withWrite(write.withoutFiles()).encode();
+                extended = AuditRecord.setWrite(put.value(), write.withoutFiles());
             all.set(i, Operation.Put.of(put.key(), extended));
             return all;
         }

@@ -6,18 +6,28 @@ import dev.attune.access.Principal;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.config.audit.ChainPage;
+import dev.attune.config.audit.WriteRecord;
+import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.AuditTrail.Criteria;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.keyspace.Transactions;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class AuditTrailTest {
     private static final Principal ADA = Callers.administrator("ada");
@@ -27,9 +37,13 @@ final class AuditTrailTest {
     private final Audit audit = new Audit(Clock.systemUTC());
     private final AuditTrail trail = new AuditTrail(reads, audit);
 
-    @BeforeEach
-    void record() {
-        for (int i = 0; i < 150; i++) write(audit.record("ada", "test", "t" + i, ""));
+    /** Chains 150 records. The level is raised to 5 after this many. */
+    private void record(int copied) {
+        for (int i = 0; i < 150; i++) {
+            if (i == copied || i == 7) trail.seal();
+            keyspace.setCompatibilityLevel(i < copied ? 4 : 5);
+            write(audit.record("ada", "test", "t" + i, ""));
+        }
         trail.seal();
     }
 
@@ -38,8 +52,10 @@ final class AuditTrailTest {
         keyspace.close();
     }
 
-    @Test
-    void sealedRecords_areOneChainInTheOrderTheyWereWritten() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 150})
+    void sealedRecords_areOneChainInTheOrderTheyWereWritten(int copied) {
+        record(copied);
         assertThat(trail.verify(ADA).problem()).isEmpty();
         assertThat(trail.verify(ADA).links()).isEqualTo(150);
         assertThat(trail.list(ADA, Criteria.ALL, 0, 3).links().stream()
@@ -47,37 +63,48 @@ final class AuditTrailTest {
                 .containsExactly("t149", "t148", "t147");
     }
 
-    @Test
-    void alteredRecord_isNamed() {
-        AuditLink link = link(70);
-        AuditRecord other = new AuditRecord(link.record().id(), 1, "eve", "test", "t69", "");
-        write(Operation.Put.of(
-                link.key(), new AuditLink(70, link.revision(), link.previous(), link.hash(), other).encode()));
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 150})
+    void alteredRecord_isNamed(int copied) {
+        record(copied);
+        replace(70, "ada", "eve");
 
         assertThat(trail.verify(ADA).problem()).isEqualTo("link 70 was altered");
     }
 
-    @Test
-    void alteredAndRehashedRecord_isNamedByTheOneBehindIt() {
-        AuditLink link = link(70);
-        AuditRecord other = new AuditRecord(link.record().id(), 1, "eve", "test", "t69", "");
-        write(Operation.Put.of(
-                link.key(),
-                AuditLink.after(link.previous(), 70, link.revision(), other).encode()));
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 150})
+    void alteredAndRehashedRecord_isNamedByTheOneBehindIt(int copied) {
+        record(copied);
+        replace(79, "ada", "eve");
+        AuditLink link = link(79).decode();
+        AuditLink rehashed = AuditLink.after(link.previous(), 79, link.revision(), link.record());
+        if (link(79) instanceof StoredLink.Paged paged) {
+            ChainPage page = paged.page();
+            new ChainPage(page.first(), page.previous(), page.entries().subList(0, paged.index()))
+                    .append(List.of(new ChainPage.Entry(link.record().id(), rehashed.hash())))
+                    .forEach(this::write);
+        } else {
+            write(Operation.Put.of(link.key(), rehashed.encode()));
+        }
 
-        assertThat(trail.verify(ADA).problem()).isEqualTo("link 71 does not follow the one before");
+        assertThat(trail.verify(ADA).problem()).isEqualTo("link 80 does not follow the one before");
     }
 
-    @Test
-    void removedRecord_isNamedAlsoWhenItIsTheLast() {
-        write(Operation.Delete.of(link(150).key()));
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 150})
+    void removedRecord_isNamedAlsoWhenItIsTheLast(int copied) {
+        record(copied);
+        write(Operation.Delete.of(link(150).stored().key()));
         assertThat(trail.verify(ADA).problem()).isEqualTo("link 150 is missing");
-        write(Operation.Delete.of(link(3).key()));
+        write(Operation.Delete.of(link(3).stored().key()));
         assertThat(trail.verify(ADA).problem()).isEqualTo("link 3 is missing");
     }
 
-    @Test
-    void oldestRecords_areRemovedAndTheRestStaysAChain() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 150})
+    void oldestRecords_areRemovedAndTheRestStaysAChain(int copied) {
+        record(copied);
         trail.put(ADA, new AuditSettings(false, 100, false));
         trail.seal();
         trail.trim();
@@ -87,12 +114,14 @@ final class AuditTrailTest {
         assertThat(trail.list(ADA, Criteria.ALL, 0, 500).links()).hasSize(100);
         assertThat(trail.list(ADA, Criteria.ALL, 52, 500).links()).isEmpty();
 
-        write(Operation.Delete.of(link(52).key()));
+        write(Operation.Delete.of(link(52).stored().key()));
         assertThat(trail.verify(ADA).problem()).isEqualTo("link 52 is missing");
     }
 
-    @Test
-    void recordsThatLieFarApart_areFoundByWhoWhatAndWhen() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40, 150})
+    void recordsThatLieFarApart_areFoundByWhoWhatAndWhen(int copied) {
+        record(copied);
         write(audit.record("policy orders/queue", "tune", "prod/orders", ""));
         for (int i = 0; i < 700; i++) write(audit.record("ada", "test", "t", ""));
         write(audit.record("Li", "tune", "prod/billing", ""));
@@ -108,13 +137,105 @@ final class AuditTrailTest {
         assertThat(trail.list(ADA, ofLongAgo, 0, 10)).isEqualTo(new AuditTrail.Page(List.of(), 0));
     }
 
+    @Test
+    void belowLevel5_theChainHasTheFormThatEarlierVersionsRead() {
+        record(150);
+
+        assertThat(count(AuditLink.range(1, 151))).isEqualTo(150);
+        assertThat(count(AuditRecord.range()) + count(ChainPage.range(1, 151))).isZero();
+        assertThat(reads.one(AuditLink.Head.key(), ReadLevel.LINEARIZABLE)
+                        .orElseThrow()
+                        .value()
+                        .toUtf8())
+                .doesNotContain("paged");
+    }
+
+    @Test
+    void afterLevel5_noRecordIsCopied_andRetentionRemovesRecordsAndPages() {
+        record(0);
+        keyspace.setCompatibilityLevel(4);
+        trail.put(ADA, new AuditSettings(false, 5, false));
+        trail.seal();
+        trail.trim();
+
+        assertThat(trail.verify(ADA)).extracting("links", "problem").containsExactly(5L, "");
+        assertThat(count(AuditLink.range(1, 200))).isZero();
+        assertThat(count(AuditRecord.range())).isEqualTo(5);
+        assertThat(count(ChainPage.range(1, 200))).isOne();
+    }
+
+    @Test
+    void recordOfAWrite_isSetWithoutDecoding_andIsCoveredByTheHash() {
+        AuditRecord record = AuditRecord.of(1, "x", "ada", "test", "订单 😀", ",\"write\":{}");
+        WriteRecord files = new WriteRecord("prod", 1, "größer", "", 0, false, List.of());
+        Bytes encoded = AuditRecord.setWrite(AuditRecord.setWrite(record.encode(), files.withoutFiles()), files);
+        assertThat(encoded).isEqualTo(record.withWrite(files).encode());
+
+        write(Operation.Put.of(AuditRecord.key(record.id()), encoded));
+        assertThat(trail.verify(ADA).problem()).isEmpty();
+        replace(1, "prod", "test");
+        assertThat(trail.verify(ADA).problem()).isEqualTo("link 1 was altered");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void recordsFromWrongClocks_areScannedAndChainedOnce_whileOthersAppendAndTrim(long seed) {
+        Random random = new Random(seed);
+        record(40);
+        trail.put(ADA, new AuditSettings(false, 300, false));
+        long written = 151;
+        for (int round = 0; round < 60; round++) {
+            CompletableFuture<Void> other =
+                    CompletableFuture.runAsync(trail::seal).thenRun(trail::trim);
+            long skewMillis = (random.nextBoolean() ? 1L : -1L) << random.nextInt(36);
+            Audit skewed = new Audit(Clock.offset(Clock.systemUTC(), Duration.ofMillis(skewMillis)));
+            List<Operation> records = Stream.generate(() -> skewed.record("ada", "test", "t", ""))
+                    .limit(1L + random.nextInt(100))
+                    .toList();
+            long revision =
+                    reads.run(new Operation.Txn(List.of(), records, List.of())).revision();
+            write(audit.record("ada", "test", "t", ""));
+            written += records.size() + 1;
+
+            AuditScanner.Commit scanned = new Transactions(reads)
+                    .run(view -> new AuditScanner(view, revision + 1, 0, "")
+                            .next(1_000)
+                            .orElseThrow());
+            assertThat(scanned.revision()).isEqualTo(revision);
+            assertThat(scanned.records()).hasSameSizeAs(records);
+            if (random.nextBoolean()) trail.seal();
+            other.join();
+        }
+
+        assertThat(trail.verify(ADA).problem()).isEmpty();
+        assertThat(trail.list(ADA, Criteria.ALL, 0, 1).links().get(0).number()).isEqualTo(written);
+    }
+
+    @Test
+    void backlogOfSeveralReads_isChainedWhole() {
+        record(0);
+        for (int i = 0; i < 3_100; i++) write(audit.record("ada", "test", "t", ""));
+
+        assertThat(trail.verify(ADA)).extracting("links", "problem").containsExactly(3_250L, "");
+    }
+
     private static List<String> targets(AuditTrail.Page page) {
         return page.links().stream().map(each -> each.record().target()).toList();
     }
 
-    private AuditLink link(long number) {
-        KeyRange one = AuditLink.range(number, number + 1);
-        return AuditLink.decode(reads.range(one, ReadLevel.LINEARIZABLE).get(0).value());
+    private StoredLink link(long number) {
+        return new Transactions(reads)
+                .run(view -> StoredLink.read(view, number, number + 1).get(0));
+    }
+
+    private void replace(long number, String text, String other) {
+        KeyValue stored = link(number).stored();
+        write(Operation.Put.of(
+                stored.key(), Bytes.utf8(stored.value().toUtf8().replace('"' + text + '"', '"' + other + '"'))));
+    }
+
+    private int count(KeyRange range) {
+        return reads.range(range, ReadLevel.LINEARIZABLE).size();
     }
 
     private void write(Operation operation) {

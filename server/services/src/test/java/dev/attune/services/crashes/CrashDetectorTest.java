@@ -299,8 +299,8 @@ final class CrashDetectorTest {
         var edit = new WriteRecord.Edit(SHARED, WriteRecord.Action.RELEASE, 2, 3);
         AuditRecord record = AuditRecord.of(clock.millis(), "x", "ada", "file.publish", SHARED.toString(), "")
                 .withWrite(new WriteRecord("prod", startMillis, "", "", 0, true, List.of(edit)));
-        commit(Operation.Put.of(record.waitingKey(), record.encode()));
-        long revision = store.one(record.waitingKey(), ReadLevel.LINEARIZABLE)
+        commit(Operation.Put.of(AuditRecord.key(record.id()), record.encode()));
+        long revision = store.one(AuditRecord.key(record.id()), ReadLevel.LINEARIZABLE)
                 .orElseThrow()
                 .createRevision();
         commit(new WriteResult(WriteResult.Outcome.ROLLED_BACK, clock.millis(), 0, "", "", List.of()).store(revision));

@@ -95,7 +95,7 @@ final class HistoryServiceTest {
     @Test
     void writesOfEarlierVersions_areReadFromTheirAuditRecords() {
         for (int i = 1; i <= 5; i++) put("v=" + i, byPerson());
-        for (KeyValue each : store.range(AuditRecord.waiting(), ReadLevel.LINEARIZABLE))
+        for (KeyValue each : store.range(AuditRecord.range(), ReadLevel.LINEARIZABLE))
             run(List.of(Operation.Put.of(
                     each.key(), AuditRecord.decode(each.value()).withWrite(null).encode())));
         trail.seal();

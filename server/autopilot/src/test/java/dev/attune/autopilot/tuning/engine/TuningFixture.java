@@ -266,7 +266,7 @@ final class TuningFixture implements AutoCloseable {
 
     /** What the audit trail says that somebody did, oldest first. */
     List<String> audited(String who) {
-        return reads.range(AuditRecord.waiting(), ReadLevel.LINEARIZABLE).stream()
+        return reads.range(AuditRecord.range(), ReadLevel.LINEARIZABLE).stream()
                 .map(each -> AuditRecord.decode(each.value()))
                 .filter(each -> each.who().equals(who))
                 .map(AuditRecord::action)

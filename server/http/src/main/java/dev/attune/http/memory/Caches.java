@@ -38,6 +38,11 @@ public final class Caches {
         return configure(entriesMax).weakKeys().softValues().build();
     }
 
+    /** Returns a cache that retains no value. An entry lasts while its value is in use, and then until the next garbage collection. */
+    public static <K, V> Cache<K, V> createWeak(int entriesMax) {
+        return configure(entriesMax).weakValues().build();
+    }
+
     private static Caffeine<Object, Object> configure(int entriesMax) {
         return Caffeine.newBuilder().maximumSize(entriesMax).executor(Runnable::run);
     }

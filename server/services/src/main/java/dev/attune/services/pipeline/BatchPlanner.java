@@ -14,6 +14,7 @@ import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.checks.ServedFormat;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.LiveDocuments;
 import dev.attune.services.files.ManualValue;
 import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
@@ -260,6 +261,7 @@ final class BatchPlanner {
         for (String value : valid.bindings().values().values()) referenceBytes += value.length();
         StagedTxn.requireSize(referenceBytes);
         planned.put(edit.file(), valid);
+        edit.newContent().map(NextContent::parsed).ifPresent(parsed -> LiveDocuments.offer(edit.file(), parsed));
         edit.newContent()
                 .filter(content -> content.format().hasKeys() && !(edit.edit() instanceof FileEdit.OfCanary))
                 .ifPresent(content -> pending.addLayer(

@@ -55,11 +55,10 @@ final class ContentParser {
     Document editKeys(FileSnapshot snapshot, List<KeyEdit> keys, boolean plaintext) {
         Bytes content =
                 snapshot.readRelease(snapshot.present().stable()).release().text();
-        for (KeyEdit each : keys) {
-            Document before = Document.stored(snapshot.file().file(), snapshot.format(), content, NodeLimits.parsing());
-            content = (plaintext ? KeyEdits.apply(before, each) : SecretMarks.applyKeepingSecret(before, each)).bytes();
-        }
-        return encryptNext(snapshot, content, plaintext);
+        Document edited = Document.stored(snapshot.file().file(), snapshot.format(), content, NodeLimits.parsing());
+        for (KeyEdit each : keys)
+            edited = plaintext ? KeyEdits.apply(edited, each) : SecretMarks.applyKeepingSecret(edited, each);
+        return encryptNext(snapshot, edited.bytes(), plaintext);
     }
 
     /** Encrypts the next content of a file. An overlay keeps the secret marks of its default file. */

@@ -14,6 +14,7 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.Release;
+import dev.attune.services.files.LiveDocuments;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
 import java.util.LinkedHashMap;
@@ -83,7 +84,8 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
 
     private static @Nullable Document document(Coordinate file, StoredRelease stored, ParseLimits limits) {
         try {
-            return stored.parse(file.file(), limits);
+            // Parsing is how a request announces its memory.
+            return limits.delivery() ? LiveDocuments.parse(file, stored, limits) : stored.parse(file.file(), limits);
         } catch (InvalidDocumentException e) {
             // The release predates the current validation rules. Its content is still served, without keys.
             return null;

@@ -6,7 +6,8 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,13 @@ final class CellRunner {
     private static final long IDLE_MILLIS = 3_000;
     private static final int WARM_CALLERS = 64;
     private static final int WARM_PROPAGATION_SECONDS = 2;
-    private static final String APPLIED_WRITES = "attune_checked_writes_total{outcome=\"applied\"} ";
+    private static final String APPLIED_WRITES = "attune_checked_writes_total{outcome=\"applied\"}";
+    // By the name of their row.
+    private static final List<Map.Entry<String, String>> COST_METRICS = List.of(
+            Map.entry("log bytes", "attune_log_applied_bytes_total"),
+            Map.entry("frames received", "attune_session_frames_received_total"),
+            Map.entry("frames sent", "attune_session_frames_sent_total"),
+            Map.entry("bytes allocated", "attune_heap_allocated_bytes_total"));
 
     private final Contender contender;
     private final ContenderCluster cluster;
@@ -181,12 +188,19 @@ final class CellRunner {
         }
     }
 
-    private void measureCalls(Cell cell, ClosedLoopLoad.Call call) throws InterruptedException, ExecutionException {
+    /** Also reports what a write costs a node of Attune, as far as its version has the metrics. */
+    private void measureCalls(Cell cell, ClosedLoopLoad.Call call)
+            throws IOException, InterruptedException, ExecutionException {
+        String before = readMetrics();
         long begun = System.nanoTime();
         List<Double> millis = ClosedLoopLoad.time(cell.count(), seconds, call);
         add(cell, "(/s)", millis.size() * 1e9 / (System.nanoTime() - begun));
         add(cell, "(p99 ms)", RoundStatistics.percentile(millis, 99));
         add(cell, "(slowest ms)", Collections.max(millis));
+        String after = readMetrics();
+        for (Map.Entry<String, String> each : COST_METRICS)
+            findIncrease(before, after, each.getValue())
+                    .ifPresent(sum -> add(cell, "(" + each.getKey() + " per write)", sum / millis.size()));
     }
 
     /** Also reports how much each system did for its writes: a listener may skip changes, and Attune's instances vote. */
@@ -194,23 +208,32 @@ final class CellRunner {
             throws IOException, InterruptedException, ExecutionException {
         long writesBefore = load.countWrites();
         long callbacksBefore = load.countCallbacks();
-        OptionalDouble votedBefore = countVotedWrites();
+        String before = readMetrics();
         measureCalls(cell, number -> load.publish());
         double writes = (double) (load.countWrites() - writesBefore);
         double callbacks = (double) (load.countCallbacks() - callbacksBefore);
         add(cell, "(% seen by an instance)", 100 * callbacks / ApplicationLoad.INSTANCES / writes);
-        if (votedBefore.isPresent())
-            add(cell, "(% voted on)", 100 * (countVotedWrites().orElseThrow() - votedBefore.getAsDouble()) / writes);
+        findIncrease(before, readMetrics(), APPLIED_WRITES)
+                .ifPresent(voted -> add(cell, "(% voted on)", 100 * voted / writes));
     }
 
-    /** Returns the number of writes that instances have voted on and applied, if the server reports it. */
-    private OptionalDouble countVotedWrites() throws IOException, InterruptedException {
-        if (!(contender instanceof Contender.Attune attune)) return OptionalDouble.empty();
-        return connectRest(attune)
-                .call("GET", "/metrics", "")
-                .lines()
-                .filter(line -> line.startsWith(APPLIED_WRITES))
-                .mapToDouble(line -> Double.parseDouble(line.substring(APPLIED_WRITES.length())))
+    /** Returns the metrics of Attune, once the writes so far are in its audit chain; nothing for another system. */
+    private String readMetrics() throws IOException, InterruptedException {
+        if (!(contender instanceof Contender.Attune attune)) return "";
+        RestClient rest = connectRest(attune);
+        rest.call("GET", "/api/v1/audit?limit=1", "");
+        return rest.call("GET", "/metrics", "");
+    }
+
+    private static Optional<Double> findIncrease(String before, String after, String metric) {
+        return findValue(before, metric)
+                .flatMap(start -> findValue(after, metric).map(end -> end - start));
+    }
+
+    private static Optional<Double> findValue(String metrics, String name) {
+        return metrics.lines()
+                .filter(line -> line.startsWith(name + " "))
+                .map(line -> Double.valueOf(line.substring(name.length())))
                 .findFirst();
     }
 

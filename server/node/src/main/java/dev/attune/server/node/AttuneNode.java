@@ -40,6 +40,7 @@ import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.membership.StallMonitor;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.server.session.RestoredClusterClients;
+import dev.attune.server.session.SessionMetrics;
 import dev.attune.server.session.SessionRoutes;
 import dev.attune.server.session.SessionServices;
 import dev.attune.server.state.FullDiskMonitor;
@@ -350,6 +351,7 @@ public final class AttuneNode implements AutoCloseable {
         requests.addWorkers(
                 core.threads().requests()::countWorking, core.threads().requests()::countQueued);
         Voters voters = instanceWiring.voters().inFrontOf(rollouts.voters());
+        SessionMetrics frames = new SessionMetrics();
         new NodeMetrics(
                         core,
                         data,
@@ -360,7 +362,7 @@ public final class AttuneNode implements AutoCloseable {
                         instances,
                         connections,
                         NotificationWiring.mount(table, core, secrets, clock),
-                        List.of(tuning::writeMetrics, leader::writeTo, votes::writeTo))
+                        List.of(tuning::writeMetrics, leader::writeTo, votes::writeTo, frames::writeTo))
                 .mount(table);
         SubscriptionService subscriptions =
                 ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader(), clock);
@@ -377,7 +379,8 @@ public final class AttuneNode implements AutoCloseable {
                 fleet,
                 core.topology(),
                 streams.memory(),
-                core.threads().requests());
+                core.threads().requests(),
+                frames);
         ServiceWiring.mountSessions(
                 table,
                 core,

@@ -23,6 +23,7 @@ import dev.attune.services.rollouts.RolloutMetrics;
 import dev.attune.store.Store;
 import dev.attune.transport.PeerTransport;
 import java.io.File;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -145,11 +146,24 @@ record NodeMetrics(
         Runtime jvm = Runtime.getRuntime();
         out.gauge("attune_heap_used_bytes", "Used heap", jvm.totalMemory() - jvm.freeMemory());
         out.gauge("attune_heap_max_bytes", "Largest heap", jvm.maxMemory());
+        var allocated = out.family("attune_heap_allocated_bytes_total", "counter", "Heap that was allocated");
+        measureAllocatedBytes().ifPresent(bytes -> allocated.sample("", bytes));
         out.gauge(
                 "attune_heap_index_bytes",
                 "Heap that the index of keys takes, about",
                 core.host().indexBytes());
         out.gauge("attune_heap_index_max_bytes", "From there on new keys are refused", FullHeapRule.indexBytesMax());
+    }
+
+    /** Returns nothing on early updates of JDK 17, which lack the method. */
+    private static OptionalLong measureAllocatedBytes() {
+        try {
+            return OptionalLong.of((Long) Class.forName("com.sun.management.ThreadMXBean")
+                    .getMethod("getTotalThreadAllocatedBytes")
+                    .invoke(ManagementFactory.getThreadMXBean()));
+        } catch (ReflectiveOperationException e) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Returns the size of a file tree. Files that are deleted meanwhile count as 0. */

@@ -6,11 +6,13 @@ import dev.attune.http.memory.StalledClientMonitor;
 import dev.attune.model.session.FrameBatch;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.http.WebSocketInternal;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,7 @@ final class FrameOutbox {
     private final Context loop;
     private final Runnable drained;
     private final MemoryPool memory;
+    private final SessionMetrics metrics;
     private final StalledClientMonitor stalls;
     private final ConcurrentLinkedQueue<Item> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
@@ -36,7 +39,8 @@ final class FrameOutbox {
     private volatile boolean closed;
 
     /** @param drained called on the loop after each write, when bytes have left the queue */
-    FrameOutbox(ServerWebSocket socket, Context loop, Runnable drained, MemoryPool memory) {
+    FrameOutbox(ServerWebSocket socket, Context loop, Runnable drained, MemoryPool memory, SessionMetrics metrics) {
+        this.metrics = metrics;
         this.memory = memory;
         this.socket = socket;
         this.loop = loop;
@@ -103,6 +107,7 @@ final class FrameOutbox {
         List<Item> items = new ArrayList<>(List.of(first));
         Future<Void> written =
                 first.size() > SessionProtocol.BATCH_BYTES_TARGET ? writeInFragments(first) : writeBatch(items);
+        metrics.countSent(items.size());
         written.onComplete(done -> {
             stalls.recordProgress();
             for (Item each : items) {
@@ -129,7 +134,7 @@ final class FrameOutbox {
             items.add(item);
             FrameBatch.append(message, item.head, item.body);
         }
-        return socket.writeBinaryMessage(Buffer.buffer(message.toArray()));
+        return socket.writeBinaryMessage(BufferInternal.buffer(Unpooled.wrappedBuffer(message.toArray())));
     }
 
     /** Writes a large frame without copying its body, which other sessions may share. */

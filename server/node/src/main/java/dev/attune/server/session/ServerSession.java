@@ -114,7 +114,7 @@ final class ServerSession implements ClientFrame.Handler {
         this.host = String.valueOf(socket.remoteAddress().hostAddress());
         this.principal = principal;
         this.outbox =
-                new FrameOutbox(socket, loop, this::drained, services.memory().responses());
+                new FrameOutbox(socket, loop, this::drained, services.memory().responses(), services.metrics());
         this.planner = new BatchingExecutor(
                 new OrderedExecutor(services.workers(), e -> LOG.error("event=session-call-failed", e)),
                 COMMIT_BATCH_MAX);
@@ -193,6 +193,7 @@ final class ServerSession implements ClientFrame.Handler {
         if (in.remaining() > SessionProtocol.CLIENT_FRAME_BYTES_MAX)
             throw new MalformedException("frame: " + in.remaining() + " bytes (expected: <= "
                     + SessionProtocol.CLIENT_FRAME_BYTES_MAX + ")");
+        services.metrics().countReceived();
         frameBytes = in.remaining();
         ClientFrame frame = ClientFrameCodec.decode(in.limitObjects(FRAME_OBJECTS_MAX));
         if (!closed) frame.accept(this);

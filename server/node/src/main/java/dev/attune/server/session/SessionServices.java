@@ -32,7 +32,8 @@ public record SessionServices(
         Fleet fleet,
         Topology topology,
         MemoryBudget memory,
-        Executor workers) {
+        Executor workers,
+        SessionMetrics metrics) {
     /** Creates services that send no topology notices. */
     public SessionServices(
             KeyService keys,
@@ -48,7 +49,8 @@ public record SessionServices(
                 fleet,
                 new Topology(Optional::empty, List::of, () -> 0),
                 MemoryBudget.ofHeap(),
-                ForkJoinPool.commonPool());
+                ForkJoinPool.commonPool(),
+                new SessionMetrics());
     }
 
     /**

@@ -1,0 +1,63 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.client.AttuneClient;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Limits the log bytes and frames of a write, which hardly depend on the machine. */
+final class WriteCostTest extends VotingFixture {
+    private static final int WRITES = 40;
+    private static final List<String> METRICS = List.of(
+            "attune_log_applied_bytes_total",
+            "attune_session_frames_received_total",
+            "attune_session_frames_sent_total");
+
+    @ParameterizedTest
+    @CsvSource({"0, 2400, 2, 2", "3, 2950, 12, 11"})
+    void writeOfOneKibibyte_staysWithinItsBudget(int voters, double logBytes, double received, double sent)
+            throws Exception {
+        for (int i = 0; i < voters; i++) connect("i" + i, new Pool());
+        AttuneClient writer = AttuneClient.builder()
+                .endpoints(node.cli().endpoints())
+                .token(node.cli().token())
+                .snapshotDirectory(null)
+                .callTimeout(Duration.ofMinutes(1))
+                .build();
+        clients.add(writer);
+
+        // Heartbeats, leases and the earlier links of an audit page add to some writes, so the cheapest counts.
+        double[] least = {Double.MAX_VALUE, Double.MAX_VALUE, Double.MAX_VALUE};
+        double[] before = readMetrics();
+        for (int write = 0; write < WRITES; write++) {
+            publish(writer, write);
+            double[] after = readMetrics();
+            for (int i = 0; i < least.length; i++) least[i] = Math.min(least[i], after[i] - before[i]);
+            before = after;
+        }
+
+        assertThat(least[0]).as("log bytes").isBetween(1_024.0, logBytes);
+        assertThat(least[1]).as("frames received").isBetween(1.0, received);
+        assertThat(least[2]).as("frames sent").isBetween(1.0, sent);
+    }
+
+    private void publish(AttuneClient writer, int size) {
+        Bytes content = Bytes.utf8("size=" + (100 + size) + "\nrest=" + "v".repeat(1_010));
+        writer.files()
+                .publish(new Coordinate(environment, "orders", "default", "app.properties"), content, "")
+                .join();
+    }
+
+    private double[] readMetrics() throws Exception {
+        // A read of the audit log first chains its pending records.
+        rest().call("GET", "/api/v1/audit?limit=1", "");
+        double[] values = new double[METRICS.size()];
+        for (int i = 0; i < values.length; i++) values[i] = rest().metric(METRICS.get(i));
+        return values;
+    }
+}

@@ -1,14 +1,35 @@
 # Chooses each program's JVM options from the files beside this one. Each use_ function sets flags anew.
 
+# Adds the words of $1 to user_options, without quotes, and those of the files that they name. An argument file can name an options file, and
+# that a flags file, whose words lack the prefix $3. $2 is the depth of these files.
+read_user_options() {
+  local rest=$1 option file prefix word="^[[:space:]]*(#[^"$'\n'"]*|([^[:space:]#\"']|\"[^\"]*\"|'[^']*')([^[:space:]\"']|\"[^\"]*\"|'[^']*')*|[\"'])"
+  while [[ $rest =~ $word ]]; do
+    rest=${rest:${#BASH_REMATCH[0]}}
+    option=${BASH_REMATCH[1]//[\"\']/} file= prefix=
+    case $option in
+      '#'*) ;;
+      @*) file=${option#@} ;;
+      -XX:VMOptionsFile=*) file=${option#*=} ;;
+      -XX:Flags=*) file=${option#*=} prefix=-XX: ;;
+      *) user_options+=$'\n'$3$option ;;
+    esac
+    if [ -f "$file" ] && [ -r "$file" ] && (($2 < 3)); then read_user_options "$(< "$file")" $(($2 + 1)) "$prefix"; fi
+  done
+}
+
+user_options=
+for options in "${JAVA_TOOL_OPTIONS:-}" "${JDK_JAVA_OPTIONS:-}" "${ATTUNE_JAVA_OPTS:-}" "${_JAVA_OPTIONS:-}"; do read_user_options "$options" 0 ''; done
+
 # The JVM refuses to start with two collectors, so one that the user has chosen takes precedence.
 chosen_collector=
-options="${ATTUNE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
-[[ ! $options =~ -XX:\+Use(Serial|G1|Z|Parallel|Shenandoah)GC ]] || chosen_collector=${BASH_REMATCH[0]}
+[[ ! $user_options =~ .*$'\n'(-XX:\+Use(Serial|G1|Z|Parallel|Shenandoah)GC) ]] || chosen_collector=${BASH_REMATCH[1]}
 
+# Adds the options in the file named $1, except those that match the pattern $2.
 add_options() {
   local line
   while read -r line; do
-    [[ $line != -* ]] || flags+=("$line")
+    [[ $line != -* || $line =~ ${2:-^$} ]] || flags+=("$line")
   done < "$home/lib/launcher/$1.options"
 }
 
@@ -43,11 +64,18 @@ add_heap_options() {
   ((mebibytes > 512)) || collector=-XX:+UseSerialGC
   collector=${chosen_collector:-$collector}
   flags+=("$collector" "${size[@]}")
-  if [[ $collector == *G1* && $options != *MaxGCPauseMillis* ]]; then
-    add_options server-g1
+  if [[ $collector == *G1* ]]; then
+    add_g1_options
   elif [[ $collector == *Serial* ]] && ((mebibytes <= 512)); then
     if ((mebibytes >= 256)); then add_options server-default-heap; else add_options server-small-heap; fi
   fi
+}
+
+# Leaves out what the user has set. The two free ratios must fit each other, so either replaces both.
+add_g1_options() {
+  local name own='^$'
+  for name in MaxGCPauseMillis GCTimeRatio G1ExpandByPercentOfAvailable HeapFreeRatio; do [[ $user_options != *$name=* ]] || own+="|$name"; done
+  add_options server-g1 "$own"
 }
 
 # Sets mebibytes to the heap $1, which the other arguments give as JVM options.

@@ -227,6 +227,7 @@ final class LauncherTest {
                         pathWithJdk(),
                         Map.of("ATTUNE_HEAP", "2g", "JAVA_TOOL_OPTIONS", "-XX:MaxGCPauseMillis=20"),
                         "server"))
+                .contains("GCTimeRatio")
                 .doesNotContain("MaxGCPauseMillis");
     }
 
@@ -236,6 +237,31 @@ final class LauncherTest {
             for (String command : List.of("server", "list", "simulate"))
                 assertThat(startWithPath(pathWithJdk(), Map.of(variable, "-Xss1m -XX:+UseG1GC"), command))
                         .doesNotContain("UseSerialGC", "UseParallelGC");
+    }
+
+    @Test
+    void collectorInAFileOfOptions_isTheOnlyOne() throws Exception {
+        Path arguments = Files.writeString(
+                folder.resolve("my arguments"), "# It's not -XX:+UseZGC\r\n\"-XX:+UseParallelGC\" # -XX:+UseZGC\r\n");
+        Path flags = Files.writeString(folder.resolve("flags"), "+UseParallelGC");
+        Path options = Files.writeString(folder.resolve("options"), "-Xss1m -XX:Flags=" + flags);
+        Path nested = Files.writeString(folder.resolve("nested"), "-XX:VMOptionsFile=" + options);
+
+        for (var variable : List.of(
+                Map.of("JDK_JAVA_OPTIONS", "'@" + arguments + "'"),
+                Map.of("ATTUNE_JAVA_OPTS", "-Dname=o'hara @" + nested)))
+            for (String command : List.of("server", "list"))
+                assertThat(startWithPath(pathWithJdk(), variable, command))
+                        .contains("UseParallelGC")
+                        .doesNotContain("UseSerialGC", "UseZGC");
+    }
+
+    @Test
+    void fileOfOptions_thatIsMissingOrNamesItself_isLeftToTheJvm() throws Exception {
+        Path loop = Files.writeString(folder.resolve("loop"), "@" + folder.resolve("loop"));
+
+        assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_JAVA_OPTS", "@missing @" + loop), "server"))
+                .contains("UseSerialGC", "@missing");
     }
 
     @Test

@@ -194,6 +194,6 @@ final class SignalsIT {
         assertThat(expression.err()).contains("no matching overload");
         ProcessResult last = attune.run("", "signals", "query", APPLICATION, "rate(x{}, 1m)", "--last", "soon");
         assertThat(last.code()).isEqualTo(2);
-        assertThat(last.err()).contains("as in 90s");
+        assertThat(last.err()).contains("expected: a time such as");
     }
 }

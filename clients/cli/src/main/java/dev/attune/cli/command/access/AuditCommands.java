@@ -9,6 +9,7 @@ import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
@@ -58,7 +59,7 @@ public final class AuditCommands {
         @Option(
                 names = "--from",
                 paramLabel = "TIME",
-                description = "Only from this time on, for example 2026-12-24T18:00:00Z.")
+                description = "Only from this time on, for example " + TimeArguments.EXAMPLES + ".")
         String from = "";
 
         @Option(names = "--to", paramLabel = "TIME", description = "Only before this time.")
@@ -70,8 +71,9 @@ public final class AuditCommands {
             Map<String, String> filters = new LinkedHashMap<>();
             filters.put("who", who);
             filters.put("target", target);
-            filters.put("from", from);
-            filters.put("to", to);
+            TimeArguments times = TimeArguments.of(context);
+            filters.put("from", times.readFilter("--from", from));
+            filters.put("to", times.readFilter("--to", to));
             for (var filter : filters.entrySet()) path = path.queryUnlessEmpty(filter.getKey(), filter.getValue());
             var response = context.client().get(path, AuditPage.class);
             context.answer(response, answer -> {

@@ -8,12 +8,13 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
-import dev.attune.cli.command.support.PastTime;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class HistoryCommand extends BaseCommand {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Show all writes since this time: " + PastTime.EXAMPLES + ".")
+            description = "Show all writes since this time: " + TimeArguments.EXAMPLES + ".")
     @Nullable String since;
 
     @Option(
@@ -72,7 +73,8 @@ public final class HistoryCommand extends BaseCommand {
             throw new IllegalArgumentException(
                     "--overlay applies only to the releases of a file. Writes are shown for all overlays.");
         if (limit != null && limit < 1) throw new IllegalArgumentException("--limit: " + limit + " (expected: >= 1)");
-        PastTime start = since == null ? null : PastTime.parse("--since", since);
+        TimeArguments times = TimeArguments.of(context);
+        Instant start = since == null ? null : times.readPast("--since", since);
         ApiPath path = ApiPath.environment(Names.require("environment", names[0]))
                 .resolve("history")
                 .queryUnlessEmpty("app", names.length > 1 ? names[1] : "")
@@ -80,11 +82,12 @@ public final class HistoryCommand extends BaseCommand {
                         "file",
                         names.length == 3 ? FileAddress.parse(address, null).file() : null)
                 .queryUnlessEmpty("key", key)
-                .query("since", start == null ? null : start.instant());
+                .query("since", start);
         HistoryPage history =
                 readWrites(path, Objects.requireNonNullElse(limit, start == null ? LIMIT : Integer.MAX_VALUE));
         if (history.writes().isEmpty()) context.markNothingFound();
-        String period = start == null ? " (times in " + ZoneId.systemDefault() + ")" : " since " + start.describe();
+        String period =
+                start == null ? " (times in " + ZoneId.systemDefault() + ")" : " since " + times.describe(start);
         context.answer(CliJson.tree(history), () -> HistoryText.format(address + period, history));
         HistoryText.listGaps(history).forEach(context.terminal()::say);
         if (!context.json() && !history.writes().isEmpty())
@@ -125,7 +128,7 @@ public final class HistoryCommand extends BaseCommand {
                         TimeFormatter.show(Objects.requireNonNullElse(entry.activated(), release.time())),
                         release.sha256()
                                 .substring(0, Math.min(12, release.sha256().length())),
-                        release.message().replaceAll("\\n+", "; "));
+                        TimeFormatter.localizeMessage(release.message()).replaceAll("\\n+", "; "));
             }
             return context.show(table);
         });

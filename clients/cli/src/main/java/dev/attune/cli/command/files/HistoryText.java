@@ -50,7 +50,11 @@ final class HistoryText {
         lines.add(TimeFormatter.show(write.time()) + "  write " + write.revision() + "  "
                 + result.outcome().replace('-', ' ') + "  " + write.author()
                 + describeOrigin(write)
-                + write.message().lines().findFirst().map(first -> ": " + first).orElse(""));
+                + write.message()
+                        .lines()
+                        .findFirst()
+                        .map(first -> ": " + TimeFormatter.localizeMessage(first))
+                        .orElse(""));
         for (HistoryPage.File file : write.files()) {
             lines.add("  " + describe(file));
             List<DiffResponse.Key> keys = ApiValues.orEmpty(file.keys());

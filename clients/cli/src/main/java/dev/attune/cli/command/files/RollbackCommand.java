@@ -6,14 +6,15 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
-import dev.attune.cli.command.support.PastTime;
 import dev.attune.cli.command.support.RollbackOptions;
 import dev.attune.cli.command.support.RollbackRunner;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -59,7 +60,7 @@ public final class RollbackCommand extends BaseCommand {
     @Option(
             names = "--to",
             paramLabel = "TIME",
-            description = "Undo what was released from this time on, for example " + PastTime.EXAMPLES + ".")
+            description = "Undo what was released from this time on, for example " + TimeArguments.EXAMPLES + ".")
     @Nullable String to;
 
     @Option(
@@ -130,10 +131,11 @@ public final class RollbackCommand extends BaseCommand {
         if (secrets && keepSecrets)
             throw new IllegalArgumentException("--secrets and --keep-secrets cannot be used together");
 
-        PastTime time = PastTime.parse("--to", text);
+        TimeArguments times = TimeArguments.of(context);
+        Instant time = times.readPast("--to", text);
         RollbackRunner runner = new RollbackRunner(context, options, names[0]);
-        context.terminal().say("Rollback of " + address + " to " + time.describe());
-        return runner.goBack(path -> path.query("to", time.instant().toString())
+        context.terminal().say("Rollback of " + address + " to " + times.describe(time));
+        return runner.goBack(path -> path.query("to", time.toString())
                 .queryUnlessEmpty("app", names.length == 2 ? names[1] : "")
                 .flag("shared", shared)
                 .flag("secrets", secrets)

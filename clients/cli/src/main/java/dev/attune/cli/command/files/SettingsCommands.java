@@ -16,6 +16,7 @@ import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.NameSuggester;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
@@ -163,7 +164,8 @@ public final class SettingsCommands {
         @Option(
                 names = "--freeze",
                 paramLabel = "FROM..TO",
-                description = "Forbid releases during this period. Write FROM and TO like 2026-12-24T00:00:00Z.")
+                description =
+                        "Forbid releases during this period, for example now..now+6h or 2026-12-24..2026-12-27. A date means the start of that day.")
         @Nullable String freeze;
 
         @Option(
@@ -271,7 +273,9 @@ public final class SettingsCommands {
                 String[] ends = freeze.split("\\.\\.", -1);
                 if (ends.length != 2)
                     throw new IllegalArgumentException("--freeze: " + freeze + " (expected: FROM..TO)");
-                freezes.add(new Freeze(ends[0], ends[1], reason));
+                TimeArguments times = TimeArguments.of(context);
+                freezes.add(new Freeze(
+                        times.readBoundary("--freeze", ends[0]), times.readBoundary("--freeze", ends[1]), reason));
             }
             return new EnvironmentSettingsRequest(
                     approvals == null ? old.approvals() : approvals,

@@ -29,6 +29,7 @@ import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.RollbackOptions;
 import dev.attune.cli.command.support.RollbackRunner;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.ApiResponse;
@@ -159,7 +160,8 @@ public final class ChangeCommands {
         @Option(
                 names = "--at",
                 paramLabel = "TIME",
-                description = "Request the release at this time, for example 2026-12-24T18:00:00Z.")
+                description =
+                        "Request the release at this time, for example 'tomorrow 2am', now+6h or 2026-12-24T18:00:00Z.")
         @Nullable String at;
 
         @Mixin
@@ -186,7 +188,8 @@ public final class ChangeCommands {
                                     .toList())));
             for (String delete : deletes) edits.add(editor.replace(parseFile(delete), null));
             StartRolloutRequest rollout = how.checkGiven(context) ? how.body(context, "", List.of()) : null;
-            var body = new ChangeRequest(message.text(), edits, rollout, at, null);
+            var body = new ChangeRequest(
+                    message.text(), edits, rollout, TimeArguments.of(context).readSchedule("--at", at), null);
             if (submit) {
                 ChangeSubmitter.submit(context, environment, body);
                 return 0;
@@ -220,7 +223,7 @@ public final class ChangeCommands {
                             each.author(),
                             TimeFormatter.show(each.created()),
                             each.edits().size(),
-                            each.message());
+                            TimeFormatter.localizeMessage(each.message()));
                 return context.show(table);
             });
             return 0;
@@ -443,16 +446,20 @@ public final class ChangeCommands {
         @Option(
                 names = "--at",
                 paramLabel = "TIME",
-                description = "When to release it, for example 2026-12-24T18:00:00Z.")
+                description = "When to release it, for example 'tomorrow 2am', now+6h or 2026-12-24T18:00:00Z.")
         @Nullable String at;
 
         @Override
         public Integer call() {
-            ApiPath path = path(environment).resolve(id, "schedule").query("at", at);
+            ApiPath path = path(environment)
+                    .resolve(id, "schedule")
+                    .query("at", TimeArguments.of(context).readSchedule("--at", at));
             String due = sendAndPrint(context, context.client(), ApiRequest.of("POST", path))
                     .due();
             if (due != null && Instant.parse(due).isBefore(Instant.now()))
-                context.terminal().say("warning: " + due + " is in the past, so the change is released at once");
+                context.terminal()
+                        .say("warning: " + TimeFormatter.show(due)
+                                + " is in the past, so the change is released at once");
             return 0;
         }
     }

@@ -109,7 +109,9 @@ public final class RollbackRunner {
     private OptionalInt endWithoutRelease(ApiPath path, @Nullable String restriction, String question)
             throws IOException {
         if (restriction != null && !options.request.isGiven() && !options.emergency.isGiven()) {
-            context.terminal().say("attune: " + restriction + "\nIn an emergency, add: --emergency -m REASON");
+            context.terminal()
+                    .say("attune: " + TimeFormatter.localizeSentence(restriction)
+                            + "\nIn an emergency, add: --emergency -m REASON");
             return OptionalInt.of(options.dryRun ? 0 : 1);
         }
         if (options.dryRun) return OptionalInt.of(0);

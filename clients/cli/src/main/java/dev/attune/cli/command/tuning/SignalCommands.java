@@ -18,7 +18,7 @@ import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
-import dev.attune.cli.command.support.Durations;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Sparkline;
@@ -198,7 +198,8 @@ public final class SignalCommands {
             String selector = brace < 0 ? metric + "{}" : metric;
             String expression = expression(
                     kind(context.client().get(which.path(), MetricList.class).body(), name), selector);
-            var response = ask(context, which, expression, Durations.seconds("--since", since), true);
+            var response =
+                    ask(context, which, expression, TimeArguments.of(context).readSecondsSince("--since", since), true);
             context.answer(response, answer -> drawn(context, answer));
             return 0;
         }
@@ -234,7 +235,12 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            var response = ask(context, which, expression, Durations.seconds("--since", since), byInstance);
+            var response = ask(
+                    context,
+                    which,
+                    expression,
+                    TimeArguments.of(context).readSecondsSince("--since", since),
+                    byInstance);
             context.answer(response, answer -> drawn(context, answer));
             return 0;
         }

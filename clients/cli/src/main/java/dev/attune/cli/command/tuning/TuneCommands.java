@@ -227,7 +227,7 @@ public final class TuneCommands {
             DecisionInfo decision = entry.info();
             text.append(decision.decision())
                     .append("  ")
-                    .append(decision.result().sentence());
+                    .append(TimeFormatter.localizeSentence(decision.result().sentence()));
             int repeats = requireNonNullElse(entry.repeats(), 1);
             if (repeats > 1)
                 text.append(" (")
@@ -240,7 +240,7 @@ public final class TuneCommands {
                 text.append("     → ")
                         .append(each.what())
                         .append("  ")
-                        .append(each.sentence())
+                        .append(TimeFormatter.localizeSentence(each.sentence()))
                         .append('\n');
         }
 

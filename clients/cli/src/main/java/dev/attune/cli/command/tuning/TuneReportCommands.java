@@ -9,8 +9,8 @@ import dev.attune.api.tuning.ProfileResponse;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
-import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
 import java.io.IOException;
@@ -116,7 +116,7 @@ final class TuneReportCommands {
             byte[] text = InputReader.read(source, context.terminal(), context.workingDirectory());
             ApiPath path = which.path()
                     .resolve("backtest")
-                    .query("seconds", Durations.seconds("--since", since))
+                    .query("seconds", TimeArguments.of(context).readSecondsSince("--since", since))
                     .query("cluster", cluster);
             var response = context.client().call(ApiRequest.raw("POST", path, text), BacktestResponse.class);
             context.answer(response, report -> text(report));

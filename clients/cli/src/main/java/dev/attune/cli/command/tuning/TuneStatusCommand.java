@@ -13,7 +13,7 @@ import dev.attune.api.tuning.PolicyList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
-import dev.attune.cli.command.support.Durations;
+import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Sparkline;
@@ -46,7 +46,7 @@ final class TuneStatusCommand extends BaseCommand {
         String[] parts = address.split("/", -1);
         if (parts.length > 3)
             throw new IllegalArgumentException(address + " (expected: env, env/app or env/app/policy)");
-        long seconds = Durations.seconds("--since", since);
+        long seconds = TimeArguments.of(context).readSecondsSince("--since", since);
         ApiClient client = context.client();
         var response = client.get(ApiPath.environment(parts[0]).resolve("tune"), PolicyList.class);
         List<Status> statuses = new ArrayList<>();
@@ -150,7 +150,10 @@ final class TuneStatusCommand extends BaseCommand {
                 .append('\n');
         text.append(drawCharts(orEmpty(metric.points()), goal, condition, values));
         if (policy.state().last() != null)
-            text.append("  ").append(policy.state().last().result().sentence()).append('\n');
+            text.append("  ")
+                    .append(TimeFormatter.localizeSentence(
+                            policy.state().last().result().sentence()))
+                    .append('\n');
         return text.toString();
     }
 

@@ -102,11 +102,12 @@ public final class Demo {
 
     private void stayUp() throws InterruptedException {
         say("\nEverything stays up until Ctrl-C. Try it from another terminal:");
+        say("  export PATH=" + Transcript.quote(System.getProperty("attune.home") + "/bin") + ":$PATH");
         say("  export ATTUNE_ENDPOINTS=" + world.endpointList());
         say("  export ATTUNE_TOKEN_FILE=" + world.tokenFile());
-        say("  ./attune console");
-        say("  ./attune instances demo/orders");
-        say("  ./attune set " + DemoWorld.ADDRESS + " prices.discount-percent 42");
+        say("  attune console");
+        say("  attune instances demo/orders");
+        say("  attune set " + DemoWorld.ADDRESS + " prices.discount-percent 42");
         say("Logs: " + world.folder());
         new CountDownLatch(1).await();
     }

@@ -3,8 +3,9 @@ package dev.attune.examples.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Base64;
-import java.util.function.Supplier;
+import java.util.Locale;
 
 /** Shows one file as the clients of each compatibility API read it. */
 final class ProtocolStory {
@@ -26,38 +27,28 @@ final class ProtocolStory {
 
     void show() throws IOException, InterruptedException {
         transcript.printHeading("Serve a file to the clients of other config servers");
-        shell.put("demo/flags", FILE, FLAGS);
-        transcript.printComment("Nacos");
-        request("nacos", "/nacos/v1/cs/configs?group=flags&dataId=" + FILE, "", FLAGS);
-        transcript.printComment("Apollo");
-        request("apollo", "/configs/flags/default/" + FILE, "", "ENABLED");
-        transcript.printComment("Spring Cloud Config");
-        request("spring-config", "/flags/default/main/" + FILE, "", FLAGS);
-        transcript.printComment("OpenFeature");
-        request("openfeature", "/ofrep/v1/evaluate/flags/sale", "{}", "\"value\":true");
-
+        String address = "demo/flags/" + FILE;
+        Files.writeString(world.folder().resolve(FILE), FLAGS);
+        shell.run("put", address, "-f", FILE);
+        // Consul and etcd clients read raw keys.
+        world.startCommand("kv", "follow", address, FILE);
         transcript.printComment(
-                "Consul and etcd clients read raw keys. In another terminal, this copies each release:");
-        String[] follow = {"kv", "follow", "demo/flags/" + FILE, FILE};
-        transcript.printCommand("attune", follow);
-        world.startCommand(follow);
-        request("consul", "/v1/kv/" + FILE + "?raw", "", FLAGS);
-        // Not printed, because etcd's JSON has keys and values in Base64.
-        awaitResponse("etcd", "/v3/kv/range", "{\"key\": \"" + encode(FILE) + "\"}", encode(FLAGS));
+                "Each API returns the flag in this file. For the last two, attune kv follow copies it to a key.");
+        check("Nacos", "nacos", "/nacos/v1/cs/configs?group=flags&dataId=" + FILE, "", FLAGS);
+        check("Apollo", "apollo", "/configs/flags/default/" + FILE, "", "ENABLED");
+        check("Spring Cloud Config", "spring-config", "/flags/default/main/" + FILE, "", FLAGS);
+        check("OpenFeature", "openfeature", "/ofrep/v1/evaluate/flags/sale", "{}", "\"value\":true");
+        check("Consul", "consul", "/v1/kv/" + FILE + "?raw", "", FLAGS);
+        check("etcd", "etcd", "/v3/kv/range", "{\"key\": \"" + encode(FILE) + "\"}", encode(FLAGS));
     }
 
-    private void request(String api, String path, String body, String expected) throws InterruptedException {
-        String url = world.ports().address(api) + path;
-        if (body.isEmpty()) transcript.printCommand("curl", url);
-        else transcript.printCommand("curl", url, "-d", body);
-        transcript.printOutput(awaitResponse(api, path, body, expected));
-    }
-
-    private String awaitResponse(String api, String path, String body, String expected) throws InterruptedException {
-        Supplier<String> response =
-                () -> DemoApi.fetch(world.ports().address(api), body.isEmpty() ? "GET" : "POST", path, body);
-        shell.await("the file in the " + api + " API", () -> response.get().contains(expected));
-        return response.get();
+    /** Prints the request once its response contains the expected text. */
+    private void check(String name, String api, String path, String body, String expected) throws InterruptedException {
+        String address = world.ports().address(api);
+        String method = body.isEmpty() ? "GET" : "POST";
+        shell.await("the file in the " + name + " API", () -> DemoApi.fetch(address, method, path, body)
+                .contains(expected));
+        transcript.printOutput(String.format(Locale.ROOT, "✓ %-20s %-4s %s%s", name, method, address, path));
     }
 
     private static String encode(String text) {

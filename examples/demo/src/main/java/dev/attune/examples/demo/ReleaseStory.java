@@ -36,12 +36,15 @@ final class ReleaseStory {
         showRefusal();
         String time = awaitNextSecond();
         transcript.printHeading("A value that fails on one instance is rolled back on all");
+        transcript.printComment(
+                "The value passes validation. One instance then fails to apply it, while the write still waits.");
         shell.runExpecting(EXIT_FAILED, "set", DemoWorld.ADDRESS, "prices.currency", "CHF")
                 .require("cannot print CHF");
         awaitPrice("90.00 EUR");
 
         showKeyStatuses();
         transcript.printHeading("See what changed, and roll back to a time");
+        transcript.printComment("The author, bootstrap, is the administrator token that a new cluster creates.");
         shell.run("history", "demo", "--since", time).require(DemoWorld.WORKERS_KEY + ": 4 -> 6");
         shell.run("rollback", "demo", "--to", time, "--yes");
         awaitWorkers(4);
@@ -54,7 +57,7 @@ final class ReleaseStory {
     private void showRefusal() throws IOException, InterruptedException {
         transcript.printHeading("A value that the service cannot use is refused");
         shell.runExpecting(EXIT_FAILED, "set", DemoWorld.ADDRESS, DISCOUNT, "900")
-                .require("Nothing was published");
+                .require("Refused");
         for (ServiceInstance each : world.instances())
             shell.await(each.id() + " to have run only releases 1 and 2", () -> each.releases()
                     .equals(List.of(1L, 2L)));

@@ -26,7 +26,7 @@ final class ServiceInstance implements AutoCloseable {
         this.process = launcher.output(output).start();
     }
 
-    /** @param cannotPrint a currency that this instance's till turns out not to know; empty for none */
+    /** @param cannotPrint a currency that this instance's receipt printer turns out not to know; empty for none */
     static ServiceInstance start(String id, String endpoints, Path tokenFile, Path log, String cannotPrint)
             throws IOException {
         ProcessLauncher launcher = Jvm.launcher(
@@ -44,7 +44,7 @@ final class ServiceInstance implements AutoCloseable {
                         "--attune.restart.drain=0s",
                         "--attune.restart.min-uptime=1s",
                         "--logging.file.name=" + log,
-                        "--orders.till.cannot-print=" + cannotPrint,
+                        "--orders.printer.cannot-print=" + cannotPrint,
                         "--orders.announce=true")
                 .errors(log);
         var instance = new ServiceInstance(id, launcher, log.resolveSibling(id + ".out"));

@@ -26,9 +26,13 @@ final class Transcript {
     /** Prints a command so that it can be pasted into a shell. */
     void printCommand(String program, String... arguments) {
         List<String> words = new ArrayList<>(List.of("$", program));
-        for (String each : arguments)
-            words.add(each.matches("[\\w./:=-]+") ? each : "'" + each.replace("'", "'\\''") + "'");
+        for (String each : arguments) words.add(quote(each));
         printWrapped(words, " \\");
+    }
+
+    /** Returns text as one word of a shell command. */
+    static String quote(String text) {
+        return text.matches("[\\w./:=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     /** Prints the demo's own words as a shell comment, which sets them apart from output. */

@@ -2,6 +2,7 @@ package dev.attune.e2e.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.cli.AttuneCli;
 import dev.attune.cli.output.Terminal;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs the CLI in the test's JVM, which saves the start of a JVM for each command.
@@ -29,8 +31,21 @@ public record InProcessCli(Path home, String endpoints, String token) {
 
     /** Runs a command with additional environment variables. */
     public ProcessResult runWith(Map<String, String> variables, String input, String... arguments) {
-        var out = new ByteArrayOutputStream();
+        return runInto(new ByteArrayOutputStream(), variables, input, arguments);
+    }
+
+    /** Starts a command on a thread of its own, and returns once it has printed this text to standard error, or has ended. */
+    public CompletableFuture<ProcessResult> runUntilItSays(String text, String... arguments) {
         var err = new ByteArrayOutputStream();
+        var result = CompletableFuture.supplyAsync(
+                () -> runInto(err, Map.of(), "", arguments), task -> new Thread(task, "cli").start());
+        await().forever().until(() -> result.isDone() || err.toString(UTF_8).contains(text));
+        return result;
+    }
+
+    private ProcessResult runInto(
+            ByteArrayOutputStream err, Map<String, String> variables, String input, String... arguments) {
+        var out = new ByteArrayOutputStream();
         var terminal = new Terminal(
                 new ByteArrayInputStream(input.getBytes(UTF_8)),
                 new PrintStream(out, true, UTF_8),

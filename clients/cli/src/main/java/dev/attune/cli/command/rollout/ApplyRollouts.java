@@ -53,9 +53,8 @@ public final class ApplyRollouts {
                     .flatMap(step -> step.findRunning().stream())
                     .findFirst();
             if (running.isEmpty() || !plan.problems().isEmpty()) return plan;
-            context.terminal()
-                    .say("Waiting for rollout " + running.get().number() + ", which is changing the same file.");
-            follow(context, source.client(), source.environment(), running.get().number());
+            new RolloutQueue(context, source.client(), source.environment())
+                    .await(running.get().number());
         }
     }
 

@@ -414,10 +414,22 @@ public final class ChangeCommands {
                         .forEach(context.terminal()::say);
                 return 0;
             }
-            var started = client.call(
-                    ApiRequest.json("POST", path.resolve("rollout"), how.body(context, "", List.of())),
-                    RolloutInfo.class);
+            var started = new RolloutQueue(context, client, environment)
+                    .startInTurn(
+                            how.body(context, "", List.of()),
+                            () -> listEdits(client.get(path, ChangeInfo.class).body()),
+                            body -> client.call(
+                                    ApiRequest.json("POST", path.resolve("rollout"), body), RolloutInfo.class));
             return how.started(context, client, environment, started);
+        }
+
+        /** A change replaces no value that its reviewers have not seen. One that is not approved fails without waiting. */
+        private RolloutQueue.Edits listEdits(ChangeInfo change) {
+            Map<Coordinate, Set<String>> keys = new LinkedHashMap<>();
+            for (ChangeInfo.Edit each : change.edits())
+                if (!each.delete() && change.state().equals("APPROVED"))
+                    keys.put(new Coordinate(environment, each.application(), each.cluster(), each.file()), Set.of());
+            return new RolloutQueue.Edits(keys, List.of());
         }
 
         /** Follows the rollout that the author or a rollout policy has chosen. */

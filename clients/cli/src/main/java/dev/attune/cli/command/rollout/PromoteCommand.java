@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,7 +96,15 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
         ApiClient client = context.client();
         StartRolloutRequest strategy = rollout.checkGiven(context) ? rollout.body(context, "", List.of()) : null;
         boolean ask = context.terminal().interactive() && !yes && !dryRun && !context.json();
-        ApiResponse<PromoteResponse> response = send(client, pair, dryRun || ask, null, strategy);
+        ApiResponse<PromoteResponse> response = dryRun || strategy == null
+                ? send(client, pair, dryRun || ask, null, strategy)
+                : new RolloutQueue(context, client, pair.to())
+                        .startInTurn(
+                                strategy,
+                                () -> listEdits(
+                                        pair.to(),
+                                        send(client, pair, true, null, strategy).body()),
+                                body -> send(client, pair, ask, null, body));
         if (!context.json()) context.answer(response, plan -> ComparisonText.format(pair.to(), plan));
         if (dryRun || ask) announceRollouts(response.body(), false);
         if (dryRun && response.body().outcome().equals("planned")) return finishDryRun(client, pair.to(), response);
@@ -128,6 +137,20 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                     ExposedReleaseOffer.print(
                             context, new Coordinate(pair.to(), each.application(), each.cluster(), each.file()));
         return dryRun ? 0 : awaitEarlier(client, pair.to(), response.body());
+    }
+
+    private static RolloutQueue.Edits listEdits(String environment, PromoteResponse plan) {
+        return new RolloutQueue.Edits(
+                plan.files().stream()
+                        .filter(each -> each.changed() && !each.keys().isEmpty())
+                        .collect(Collectors.toMap(
+                                each -> new Coordinate(environment, each.application(), each.cluster(), each.file()),
+                                each -> each.keys().stream()
+                                        .map(ComparedKey::key)
+                                        .collect(Collectors.toSet()))),
+                ApiValues.orEmpty(plan.earlierRollouts()).stream()
+                        .map(SourceRollout::number)
+                        .toList());
     }
 
     private void announceRollouts(PromoteResponse response, boolean done) {

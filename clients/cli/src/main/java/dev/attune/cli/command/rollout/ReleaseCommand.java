@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,11 +64,23 @@ public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ApiClient client = context.client();
-        var started =
-                client.call(ApiRequest.json("POST", RolloutCommands.path(environment), body()), RolloutInfo.class);
+        var started = new RolloutQueue(context, client, environment)
+                .startInTurn(
+                        body(),
+                        this::listKeyEdits,
+                        body -> client.call(
+                                ApiRequest.json("POST", RolloutCommands.path(environment), body), RolloutInfo.class));
         for (String address : puts.keySet())
             OverlayNote.print(context, FileAddress.parse(environment + "/" + address, null));
         return how.started(context, client, environment, started);
+    }
+
+    private RolloutQueue.Edits listKeyEdits() {
+        Map<Coordinate, Set<String>> keys = new LinkedHashMap<>();
+        groupByFile(sets)
+                .forEach((address, values) ->
+                        keys.put(FileAddress.parse(environment + "/" + address, null), values.keySet()));
+        return new RolloutQueue.Edits(keys, List.of());
     }
 
     private StartRolloutRequest body() throws IOException {

@@ -110,7 +110,7 @@ final class RolloutOptions {
             names = {"--if-busy", "--taken"},
             paramLabel = "ACTION",
             description =
-                    "If another rollout is changing one of the files: ${COMPLETION-CANDIDATES} (default: refuse).")
+                    "If another rollout is changing one of the files: ${COMPLETION-CANDIDATES} (default: refuse). With queue, an edit of other keys keeps the command waiting until that rollout has ended.")
     @Nullable IfBusy ifBusy;
 
     @Option(

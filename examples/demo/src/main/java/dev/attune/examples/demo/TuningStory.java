@@ -40,7 +40,8 @@ final class TuningStory {
             transcript.printComment("The load rises to " + HIGH_RATE
                     + " requests per second on each instance. Four threads handle 40.");
             awaitGrowth();
-            shell.run("tune", "explain", "demo/orders/pool").require("changes " + DemoWorld.WORKERS_KEY);
+            shell.run("history", "demo", "--key", DemoWorld.WORKERS_KEY, "--limit", "1")
+                    .require(DemoWorld.WORKERS_KEY);
             transcript.printComment("Once the extra threads have been idle for a while, the policy removes them.");
         }
     }

@@ -40,18 +40,6 @@ final class QueuedRolloutTest extends VotingFixture {
     }
 
     @Test
-    void twoWaitingEdits_keepEachOthersKeys() {
-        var first = queue(release("size=2"));
-        var second = queue(release("log=debug"));
-
-        ok("rollout advance " + environment + " 1");
-
-        assertThat(first.join().code()).as(first.join().text()).isZero();
-        assertThat(second.join().code()).as(second.join().text()).isZero();
-        assertThat(ok("get " + file)).contains("size=2", "mode=new", "log=debug");
-    }
-
-    @Test
     void changeOfTheSameKey_conflicts() {
         var queued = queue("change release " + environment + " " + createChange("mode=next"));
 

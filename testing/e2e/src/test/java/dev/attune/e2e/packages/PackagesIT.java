@@ -34,6 +34,15 @@ final class PackagesIT {
         packageOnAnotherMachine_servesAValue("archive.sh", "unpacked and used");
     }
 
+    @Test
+    void billOfMaterials_listsTheLibrariesOfTheNodeAndOfTheConsole() throws Exception {
+        try (var bills = Files.newDirectoryStream(PACKAGES, "*-bom.json")) {
+            assertThat(Files.readString(bills.iterator().next()))
+                    .contains("pkg:maven/io.netty/", "pkg:npm/preact@", "pkg:npm/%40codemirror/view@")
+                    .doesNotContain("pkg:npm/eslint");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "debian.sh, 'installed, used and removed'",

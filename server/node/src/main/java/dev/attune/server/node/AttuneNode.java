@@ -196,7 +196,6 @@ public final class AttuneNode implements AutoCloseable {
         facades = new FacadeListeners(mounted.services(), requests, core.threads());
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);
         bootstrap = new ClusterBootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
-        if (options.http().tls().isPresent()) throttleHandshakes();
         try {
             // These open first, so that a node that reports ready is listening on all ports.
             for (FacadeOptions each : wanted) facades.open(each);
@@ -210,11 +209,6 @@ public final class AttuneNode implements AutoCloseable {
         }
         renewal = new CertificateReloader(options, this::renewTls, transport);
         startBackgroundWork();
-    }
-
-    private void throttleHandshakes() {
-        HandshakeThrottle throttle = new HandshakeThrottle(System::nanoTime);
-        connections.setAdmission(() -> ready.isDone() || throttle.admit());
     }
 
     private void startClientGate(LiveStreams streams) {

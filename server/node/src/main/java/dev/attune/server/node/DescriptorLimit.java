@@ -11,7 +11,7 @@ import io.vertx.core.net.TcpConfig;
 import io.vertx.core.transport.Transport;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,7 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
     private final long connectionsMax;
     private final AtomicLong open = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
-    private volatile BooleanSupplier admission = () -> true;
+    private volatile Consumer<Channel> initializer = connection -> {};
 
     DescriptorLimit(long connectionsMax) {
         this.connectionsMax = connectionsMax;
@@ -53,9 +53,9 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
         return new DescriptorLimit(max);
     }
 
-    /** Sets a further condition for each new connection. Its refusals are not counted. */
-    void setAdmission(BooleanSupplier admission) {
-        this.admission = admission;
+    /** Sets a step that prepares each accepted connection. */
+    void setInitializer(Consumer<Channel> initializer) {
+        this.initializer = initializer;
     }
 
     long open() {
@@ -73,14 +73,14 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
-        boolean full = open.get() >= connectionsMax;
-        if (full) refused.incrementAndGet();
-        if (full || !admission.getAsBoolean()) {
+        if (open.get() >= connectionsMax) {
+            refused.incrementAndGet();
             connection.unsafe().closeForcibly();
             return;
         }
         open.incrementAndGet();
         connection.closeFuture().addListener(closed -> open.decrementAndGet());
+        initializer.accept(connection);
         context.fireChannelRead(connection);
     }
 

@@ -3,14 +3,18 @@ package dev.attune.server.node;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.internal.VertxInternal;
+import java.util.concurrent.Executor;
 
 /** Makes the event loops of a node's listener. */
 final class VertxStart {
+    private static final int HANDSHAKES_PER_THREAD = 4;
+
     private VertxStart() {}
 
     static Vertx vertx(DescriptorLimit connections) {
         int loops = Math.max(2, Runtime.getRuntime().availableProcessors());
-        return Vertx.builder()
+        Vertx vertx = Vertx.builder()
                 .withTransport(connections.transport())
                 .with(new VertxOptions()
                         .setEventLoopPoolSize(loops)
@@ -22,5 +26,8 @@ final class VertxStart {
                                 .setFileCachingEnabled(false)
                                 .setClassPathResolvingEnabled(false)))
                 .build();
+        Executor workers = ((VertxInternal) vertx).internalWorkerPool().executor();
+        connections.setInitializer(new HandshakeLimit(HANDSHAKES_PER_THREAD * loops, workers)::install);
+        return vertx;
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.client.session;
 
+import dev.attune.client.websocket.Dial;
 import dev.attune.client.websocket.NotUpgradedException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes why a connection to a node failed. The messages never contain a credential. */
 final class ConnectFailureMessages {
-    static final String TIMED_OUT = "no answer in time";
+    private static final String TIMED_OUT = "no answer in time";
 
     private ConnectFailureMessages() {}
 
@@ -31,6 +32,11 @@ final class ConnectFailureMessages {
                                     + " denies the connection (HTTP 403): check the token's permissions and any proxy in between");
             }
         return null;
+    }
+
+    /** Returns whether a connection failed in the way that it does at a node with too many handshakes. */
+    static boolean indicatesOverload(String reason) {
+        return reason.endsWith(TIMED_OUT) || reason.endsWith(Dial.CLOSED_IN_HANDSHAKE);
     }
 
     static String reason(Throwable failure) {

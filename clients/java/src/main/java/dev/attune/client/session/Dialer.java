@@ -1,6 +1,5 @@
 package dev.attune.client.session;
 
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,13 +24,10 @@ final class Dialer {
      */
     private static final long RECONNECT_SILENT_MILLIS = 3_000;
 
-    /** The clients of a lost node spread their TLS handshakes at this rate. All at once would time out, and delay other clients' heartbeats. */
-    private static final long SPREAD_MILLIS_PER_INSTANCE = 10;
+    /** The clients of a lost node spread their TLS handshakes at this rate, and again after each one that a node had no time for. */
+    private static final long SPREAD_MILLIS_PER_INSTANCE = 3;
 
-    private static final long SPREAD_MILLIS_MAX = 30_000;
-
-    /** A handshake that timed out shows that the nodes cannot keep up. Prompt retries would keep them overloaded for good. */
-    private static final int SPREAD_FACTOR_AFTER_TIMEOUT = 3;
+    private static final long SPREAD_MILLIS_MAX = 15_000;
 
     private static final int AT_ONCE_MAX = 3;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -138,7 +134,8 @@ final class Dialer {
         dialledNanos = now;
         opening.add(link);
         connector.connect(link.endpoint(), link).whenComplete((connection, error) -> {
-            if (error instanceof SocketTimeoutException) spread(SPREAD_FACTOR_AFTER_TIMEOUT, nanoClock.getAsLong());
+            if (error != null && ConnectFailureMessages.indicatesOverload(ConnectFailureMessages.reason(error)))
+                spread(nanoClock.getAsLong());
             if (error != null) link.failed(error);
             else link.connected(connection);
         });
@@ -152,7 +149,7 @@ final class Dialer {
     synchronized void lost(URI member, int instances, long now) {
         if (preferred == null && member.getScheme().equals("wss")) {
             spreadMillis = Math.min(SPREAD_MILLIS_MAX, instances * SPREAD_MILLIS_PER_INSTANCE);
-            spread(1, now);
+            spread(now);
         }
         int others = endpoints.size() - 1;
         if (preferred != null) nextEndpoint = endpoints.indexOf(preferred);
@@ -162,8 +159,8 @@ final class Dialer {
         rest(now);
     }
 
-    private synchronized void spread(int factor, long now) {
-        if (spreadMillis > 0) spreadUntilNanos = now + random.nextLong(factor * spreadMillis) * NANOS_PER_MILLI;
+    private synchronized void spread(long now) {
+        if (spreadMillis > 0) spreadUntilNanos = now + random.nextLong(spreadMillis) * NANOS_PER_MILLI;
     }
 
     private void endSpread() {

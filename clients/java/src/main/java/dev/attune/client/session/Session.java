@@ -574,7 +574,7 @@ public final class Session implements AutoCloseable {
             Link used = link;
             if (used == null || used == current) trouble = reason;
             if (!isConnected() && reason.endsWith(SessionProtocol.CATCHING_UP)) catchingUp = true;
-            if (!isConnected() && (current.wasReady() || reason.endsWith(ConnectFailureMessages.TIMED_OUT)))
+            if (!isConnected() && (current.wasReady() || ConnectFailureMessages.indicatesOverload(reason)))
                 timedOut = true;
             wake.run();
         }

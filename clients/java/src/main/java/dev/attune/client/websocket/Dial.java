@@ -37,6 +37,9 @@ public record Dial(
         List<String> subprotocols,
         int messageBytesMax,
         Executor workers) {
+    /** The message of the failure if the server closes the connection before TLS is established. */
+    public static final String CLOSED_IN_HANDSHAKE = "closed during the handshake of TLS";
+
     private static final String ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private static final SecureRandom RANDOM = new SecureRandom();
 

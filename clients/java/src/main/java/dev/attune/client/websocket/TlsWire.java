@@ -38,6 +38,7 @@ final class TlsWire implements Wire {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(TlsNames.areChecked() ? "HTTPS" : null);
         parameters.setServerNames(TlsNames.of(host));
+        // A busy node takes this offer as the sign of a client that retries.
         parameters.setApplicationProtocols(new String[] {"http/1.1"});
         engine.setSSLParameters(parameters);
         TlsWire wire = new TlsWire(below, engine);
@@ -64,7 +65,7 @@ final class TlsWire implements Wire {
                 return;
             } else {
                 int taken = open();
-                if (taken < 0) throw new EOFException("closed during the handshake of TLS");
+                if (taken < 0) throw new EOFException(Dial.CLOSED_IN_HANDSHAKE);
                 if (taken == 0) deadline.await(SelectionKey.OP_READ);
             }
         }

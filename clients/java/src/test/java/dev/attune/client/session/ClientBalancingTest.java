@@ -113,16 +113,16 @@ final class ClientBalancingTest {
         for (Client client : clients) {
             client.report(1, "a a:1 us 2000", "b b:1 us 2000");
             client.members.open.remove(0).receiver().closed("killed");
-            client.pass(3);
+            client.pass(1);
         }
         assertThat(clients).filteredOn(client -> client.session.isConnected()).hasSizeBetween(5, 40);
 
-        clients.forEach(client -> client.pass(19));
+        clients.forEach(client -> client.pass(6));
         assertThat(clients).allMatch(client -> client.session.isConnected());
     }
 
     @ParameterizedTest
-    @CsvSource({"3000, 5, 20", "10, 100, 400"})
+    @CsvSource({"100000, 50, 100", "10, 100, 400"})
     void handshakesTimeOut_clientOfABusyNodeRetriesRarely(int instances, int attemptsMin, int attemptsMax) {
         Client client = new Client("https://a:1");
         client.report(1, "a a:1 us " + instances);
@@ -132,7 +132,7 @@ final class ClientBalancingTest {
         assertThat(client.members.asked).hasSizeBetween(attemptsMin, attemptsMax);
 
         client.members.overloaded.clear();
-        client.pass(91);
+        client.pass(16);
         assertThat(client.session.isConnected()).isTrue();
     }
 

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.client.config.ConfigClient;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.client.config.Layers;
+import dev.attune.client.websocket.Dial;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.SessionProtocol;
+import java.io.EOFException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,24 +38,34 @@ final class StartWaitTest {
     @Test
     void slowNode_isAwaitedOnlyOnRequest() throws Exception {
         members.overloaded.add(NODE);
-        failRepeatedly();
+        failRepeatedly(session);
 
         assertThat(start(false)).isEqualTo(ConfigSource.NONE);
         assertWaits(true);
     }
 
     @Test
+    void nodeThatClosesHandshakes_countsAsSlow() {
+        Connector busy =
+                (endpoint, receiver) -> CompletableFuture.failedFuture(new EOFException(Dial.CLOSED_IN_HANDSHAKE));
+        try (Session refused = new Session(SessionOptions.of(List.of(NODE)), busy, nanos::get, new Random(0))) {
+            failRepeatedly(refused);
+            assertThat(refused.mayBeSlow()).isTrue();
+        }
+    }
+
+    @Test
     void deadNode_isNotAwaited() {
         members.dead.add(NODE);
-        failRepeatedly();
+        failRepeatedly(session);
 
         assertThat(start(true)).isEqualTo(ConfigSource.NONE);
     }
 
-    private void failRepeatedly() {
-        while (!session.isUnreachable()) {
+    private void failRepeatedly(Session failing) {
+        while (!failing.isUnreachable()) {
             nanos.addAndGet(Duration.ofSeconds(10).toNanos());
-            session.tick();
+            failing.tick();
         }
     }
 

@@ -33,6 +33,9 @@ import picocli.CommandLine.Parameters;
                          per second. The range is that of the replicas.
                 tls      Three nodes serve SDK sessions, each with its own TLS connection.
                          Each node then restarts once. The range is that of the nodes.
+                restart  The sessions of tls, and one restart of a node in each round. To
+                         measure another version, give its launcher, and put its attune-client
+                         and attune-model jars first on the class path.
                 console  One node with three environments gets the requests of 20 consoles (8
                          overviews, 8 files, 2 comparisons, 2 searches) and a release every 5 s.
                 balance  Three nodes with SDK clients restart in turn, with an election timeout
@@ -48,6 +51,7 @@ public final class FleetBenchmark implements Callable<Integer> {
         REPLICA,
         BALANCE,
         TLS,
+        RESTART,
         CONSOLE
     }
 
@@ -63,7 +67,7 @@ public final class FleetBenchmark implements Callable<Integer> {
     @Option(
             names = "--instances",
             description =
-                    "Default: 100000 for release and heap, 10000 for tls, 1000 for rollout, 100 for checked, 10 for writers, 60 for balance")
+                    "Default: 100000 for release and heap, 10000 for tls, 3400 for restart, 1000 for rollout, 100 for checked, 10 for writers, 60 for balance")
     private Optional<Integer> instances = Optional.empty();
 
     @Option(
@@ -74,11 +78,14 @@ public final class FleetBenchmark implements Callable<Integer> {
     @Option(
             names = "--seconds",
             description =
-                    "The outage of a replica (600), the wait after a rolling restart (300), the time limit of tls (900), or a round of console (60).")
+                    "The outage of a replica (600), the wait after a rolling restart (300), the time limit of tls (900) or of one restart (300), or a round of console (60).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(names = "--files", description = "The number of files for console. Default: ${DEFAULT-VALUE}")
     private int files = 4_500;
+
+    @Option(names = "--nodes", description = "The number of nodes for restart. Default: ${DEFAULT-VALUE}")
+    private int nodes = 1;
 
     @Option(names = "--callers", description = "The number of callers for writers. Default: ${DEFAULT-VALUE}")
     private int callers = 32;
@@ -115,6 +122,10 @@ public final class FleetBenchmark implements Callable<Integer> {
                 case TLS ->
                     new TlsFleetLoad(cluster, results)
                             .run(instances.orElse(10_000), Duration.ofSeconds(seconds.orElse(900)));
+                case RESTART ->
+                    new TlsFleetLoad(cluster, results)
+                            .measureReconnection(
+                                    nodes, instances.orElse(3_400), Duration.ofSeconds(seconds.orElse(300)));
                 case CONSOLE ->
                     new ConsoleLoad(cluster, results, files).run(launcher, Duration.ofSeconds(seconds.orElse(60)));
                 case BALANCE ->

@@ -39,8 +39,6 @@ public final class MvRevisionStore implements RevisionStore {
     private static final String RESTORE_OPEN = "open";
     private static final int RETENTION_MILLIS = 5_000;
     private static final int PASSING_CACHE_KIB = 1 << 10;
-    // A page that is larger than a segment is never cached.
-    private static final int CACHE_SEGMENT_MIB = 4;
 
     private static final int COMPACT_EVERY_WRITES = 16;
     private static final int COMPACT_FILL_PERCENT = 60;
@@ -133,13 +131,12 @@ public final class MvRevisionStore implements RevisionStore {
             Path file, RevisionOptions options, DiskRoom room, Closeable lock, TrustFile trust) {
         MVStore store = null;
         try {
+            UnsyncedFileStore pages = new UnsyncedFileStore(options.cacheMebibytes());
+            pages.open(file.toAbsolutePath().toString(), false, null);
             store = new MVStore.Builder()
-                    .fileName(file.toAbsolutePath().toString())
+                    .adoptFileStore(pages)
                     .autoCommitDisabled()
                     .autoCommitBufferSize(0)
-                    .autoCompactFillRate(0)
-                    .cacheSize(options.cacheMebibytes())
-                    .cacheConcurrency(Integer.highestOneBit(Math.max(1, options.cacheMebibytes() / CACHE_SEGMENT_MIB)))
                     .open();
             store.setVersionsToKeep(0);
             store.setRetentionTime(RETENTION_MILLIS);
@@ -288,7 +285,7 @@ public final class MvRevisionStore implements RevisionStore {
         requireRoom();
         try {
             write();
-            store.sync();
+            runDurably(store::sync);
         } catch (MVStoreException e) {
             throw failed(e);
         }
@@ -345,8 +342,8 @@ public final class MvRevisionStore implements RevisionStore {
             } else {
                 undoBatch();
                 write();
-                store.sync();
-                store.close();
+                runDurably(store::sync);
+                runDurably(store::close);
                 trust.markClean();
             }
         } catch (IOException e) {
@@ -357,6 +354,10 @@ public final class MvRevisionStore implements RevisionStore {
         } finally {
             release();
         }
+    }
+
+    private void runDurably(Runnable call) {
+        ((UnsyncedFileStore) (Object) store.getFileStore()).runDurably(call);
     }
 
     private void release() {

@@ -1,5 +1,7 @@
 package dev.attune.client.session;
 
+import dev.attune.client.websocket.Dial;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,10 +26,14 @@ final class Dialer {
      */
     private static final long RECONNECT_SILENT_MILLIS = 3_000;
 
-    /** The clients of a lost node spread their TLS handshakes at this rate, and again after each one that a node had no time for. */
+    /** The clients of a lost node spread their TLS handshakes at this rate. */
     private static final long SPREAD_MILLIS_PER_INSTANCE = 3;
 
     private static final long SPREAD_MILLIS_MAX = 15_000;
+    /** The spread doubles from this value whenever a node has no time for a handshake, because refusals cost CPU too. */
+    private static final long OVERLOAD_SPREAD_MILLIS = 5_000;
+    /** A busy node closes a handshake after this time. A proxy whose node is down closes it at once. */
+    private static final long QUEUED_MILLIS = 500;
 
     private static final int AT_ONCE_MAX = 3;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -48,7 +54,7 @@ final class Dialer {
     private int nextEndpoint;
     private int failures;
     private long restUntilNanos;
-    // 0 unless this client is reconnecting over TLS, and knows the load of the node that it lost.
+    private boolean reconnectsOverTls;
     private long spreadMillis;
     private long spreadUntilNanos;
     private long dialledNanos;
@@ -134,8 +140,7 @@ final class Dialer {
         dialledNanos = now;
         opening.add(link);
         connector.connect(link.endpoint(), link).whenComplete((connection, error) -> {
-            if (error != null && ConnectFailureMessages.indicatesOverload(ConnectFailureMessages.reason(error)))
-                spread(nanoClock.getAsLong());
+            if (error != null) spreadAfter(error, now);
             if (error != null) link.failed(error);
             else link.connected(connection);
         });
@@ -148,8 +153,8 @@ final class Dialer {
      */
     synchronized void lost(URI member, int instances, long now) {
         if (preferred == null && member.getScheme().equals("wss")) {
-            spreadMillis = Math.min(SPREAD_MILLIS_MAX, instances * SPREAD_MILLIS_PER_INSTANCE);
-            spread(now);
+            reconnectsOverTls = true;
+            spread(instances * SPREAD_MILLIS_PER_INSTANCE, now);
         }
         int others = endpoints.size() - 1;
         if (preferred != null) nextEndpoint = endpoints.indexOf(preferred);
@@ -159,12 +164,23 @@ final class Dialer {
         rest(now);
     }
 
-    private synchronized void spread(long now) {
+    private synchronized void spreadAfter(Throwable failure, long startNanos) {
+        if (!reconnectsOverTls) return;
+        long now = nanoClock.getAsLong();
+        // A dead host times out too, which must not delay the clients of a small fleet.
+        if (failure instanceof SocketTimeoutException) spread(spreadMillis, now);
+        else if (Dial.CLOSED_IN_HANDSHAKE.equals(failure.getMessage())
+                && now - startNanos >= QUEUED_MILLIS * NANOS_PER_MILLI)
+            spread(Math.max(OVERLOAD_SPREAD_MILLIS, 2 * spreadMillis), now);
+    }
+
+    private void spread(long millis, long now) {
+        spreadMillis = Math.min(SPREAD_MILLIS_MAX, millis);
         if (spreadMillis > 0) spreadUntilNanos = now + random.nextLong(spreadMillis) * NANOS_PER_MILLI;
     }
 
     private void endSpread() {
-        spreadMillis = 0;
+        reconnectsOverTls = false;
         spreadUntilNanos = nanoClock.getAsLong();
     }
 

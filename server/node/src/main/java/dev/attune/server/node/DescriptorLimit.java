@@ -31,6 +31,7 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
     private final AtomicLong open = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
     private volatile Consumer<Channel> initializer = connection -> {};
+    private volatile boolean stopping;
 
     DescriptorLimit(long connectionsMax) {
         this.connectionsMax = connectionsMax;
@@ -58,6 +59,11 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
         this.initializer = initializer;
     }
 
+    /** Closes all further connections. While a port drains, the HTTP library would log a stack trace for each. */
+    void stopAccepting() {
+        stopping = true;
+    }
+
     long open() {
         return open.get();
     }
@@ -73,8 +79,9 @@ final class DescriptorLimit extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
-        if (open.get() >= connectionsMax) {
-            refused.incrementAndGet();
+        boolean full = open.get() >= connectionsMax;
+        if (full) refused.incrementAndGet();
+        if (full || stopping) {
             connection.unsafe().closeForcibly();
             return;
         }

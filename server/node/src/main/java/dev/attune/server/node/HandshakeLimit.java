@@ -27,6 +27,9 @@ final class HandshakeLimit {
     /** Nobody is disconnected from a queue of this length, which a node that has just started may be slow to serve. */
     static final int SHORT_QUEUE = 16;
 
+    /** A new connection needs the node's threads for its hello, for its last handshake message, and for its first request. */
+    static final int STEPS = 3;
+
     private static final int HANDSHAKE_RECORD = 22;
     private static final int RECORD_HEADER_BYTES = 5;
     private static final int BUFFERED_BYTES_MAX = 32 << 10;
@@ -73,10 +76,16 @@ final class HandshakeLimit {
         queue.remove(next);
         permits--;
         next.executor().execute(() -> {
-            // The TLS handler now gets the buffered bytes and submits its task, which the release follows.
+            // The TLS handler now gets the buffered bytes and submits its task.
             if (!next.isRemoved()) next.pipeline().remove(next.handler());
-            workers.execute(this::release);
+            releaseAfter(STEPS, next.executor());
         });
+    }
+
+    /** Follows the connection's work through the queues of its threads, so the permit returns as fast as the node works. */
+    private void releaseAfter(int steps, Executor eventLoop) {
+        if (steps == 0) release();
+        else workers.execute(() -> eventLoop.execute(() -> releaseAfter(steps - 1, eventLoop)));
     }
 
     /** Holds back a connection's first bytes until it is removed from the pipeline. */

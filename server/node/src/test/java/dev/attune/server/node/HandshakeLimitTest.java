@@ -41,7 +41,7 @@ final class HandshakeLimitTest {
         connect(sdkHello);
         assertThat(listAdmitted()).containsExactly(first);
 
-        work.remove().run();
+        finishHandshake();
 
         assertThat(listAdmitted()).containsExactly(first, second);
     }
@@ -56,7 +56,7 @@ final class HandshakeLimitTest {
         connections.forEach(each -> each.advanceTimeBy(HandshakeLimit.WAIT_MILLIS, TimeUnit.MILLISECONDS));
         for (int i = 0; i < HandshakeLimit.SHORT_QUEUE; i++) {
             assertThat(listAdmitted()).hasSize(i + 1);
-            work.remove().run();
+            finishHandshake();
         }
 
         assertThat(listAdmitted()).startsWith(running, probe, command);
@@ -68,7 +68,7 @@ final class HandshakeLimitTest {
         EmbeddedChannel slow = connect(Arrays.copyOf(sdkHello, 3));
         slow.writeInbound(Unpooled.copiedBuffer(sdkHello, 3, 7));
         EmbeddedChannel quick = connect(sdkHello);
-        work.remove().run();
+        finishHandshake();
         assertThat(listAdmitted()).containsExactly(quick);
 
         slow.writeInbound(Unpooled.copiedBuffer(sdkHello, 10, sdkHello.length - 10));
@@ -88,6 +88,13 @@ final class HandshakeLimitTest {
         EmbeddedChannel waiting = connect(sdkHello);
         waiting.writeInbound(Unpooled.wrappedBuffer(new byte[64 << 10]));
         assertThat(waiting.isOpen()).isFalse();
+    }
+
+    private void finishHandshake() {
+        for (int i = 0; i < HandshakeLimit.STEPS; i++) {
+            work.remove().run();
+            connections.forEach(EmbeddedChannel::runPendingTasks);
+        }
     }
 
     private EmbeddedChannel connect(byte[] firstBytes) {

@@ -8,6 +8,7 @@ import dev.attune.services.cluster.Substitutes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -19,9 +20,6 @@ import org.slf4j.LoggerFactory;
  * closes its streams and accepts no sessions or subscriptions. It still replicates, votes and responds to other requests. Thread-safe.
  */
 public final class ClientGate {
-    /** A refusal outlasts its substitutes by this many rounds, so that an election does not bring clients back. */
-    static final int GRACE_ROUNDS = 10;
-
     private static final Logger LOG = LoggerFactory.getLogger(ClientGate.class);
 
     private final ClusterOperations cluster;
@@ -32,7 +30,7 @@ public final class ClientGate {
     private volatile Optional<String> refusal = Optional.empty();
     private volatile Optional<String> stall = Optional.empty();
     // Guarded by running.
-    private int graceLeft;
+    private final ReadinessRule rule = new ReadinessRule(false);
 
     /**
      * @param removal the message for a node that is no longer a member
@@ -69,12 +67,18 @@ public final class ClientGate {
         if (removed.isPresent()) return CompletableFuture.completedFuture(removed);
         ClusterStatus status = cluster.status();
         List<String> missing = missingKeys.get();
-        if (missing.isEmpty() && !status.drained().contains(status.log().self()))
+        if (missing.isEmpty() && !status.drained().contains(status.log().self())) {
+            rule.observe(false, ReadinessRule.Peers.NOT_READY);
             return CompletableFuture.completedFuture(Optional.empty());
+        }
         return cluster.health().thenApply(health -> {
             Optional<String> reason = findReason(status, health, missing);
-            graceLeft = reason.isPresent() ? GRACE_ROUNDS : Math.max(0, graceLeft - 1);
-            return reason.isEmpty() && graceLeft > 0 ? refusal : reason;
+            Set<MemberId> voters = status.log().membership().voters();
+            long unreachable =
+                    voters.stream().filter(each -> !health.containsKey(each)).count();
+            boolean refuses =
+                    rule.observe(true, ReadinessRule.Peers.of(reason.isPresent(), voters.size(), unreachable));
+            return refuses ? reason.or(() -> refusal) : Optional.empty();
         });
     }
 

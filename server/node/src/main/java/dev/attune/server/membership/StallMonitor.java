@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -20,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the {@link StallRule} to this node, and hands over leadership if it steps aside or its disk refuses writes. It takes no lock
- * of the state or the engine, because their holders may be waiting for the disk.
+ * Applies the {@link ReadinessRule} to a node whose state is old, because it has just started or is stalled. Hands over leadership if
+ * the node steps aside or its disk refuses writes. It takes no lock of the state or the engine, because their holders may be waiting
+ * for the disk.
  */
 public final class StallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
@@ -33,13 +35,17 @@ public final class StallMonitor {
     private final PeerCalls peers;
     private final NodeDisk disk;
     private final Executor background;
-    private final StallRule rule = new StallRule();
+    private final LagTracker lag = new LagTracker();
+    private final ReadinessRule afterStart = new ReadinessRule(true);
+    private final ReadinessRule whileStalled = new ReadinessRule(false);
     // The last response of each other voter. They are queried only while there is a sign of trouble.
     private final Map<MemberId, MemberHealth> voters = new ConcurrentHashMap<>();
+    private final Set<MemberId> unreachable = ConcurrentHashMap.newKeySet();
+    private volatile boolean awaitsCatchUp = true;
     private volatile Optional<String> stall = Optional.empty();
     private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
     private int roundsUntilTransfer;
-    private long appliedIndex;
+    private long committedIndex;
 
     /** The data directory, its free space, and the fsyncs of its log. */
     public record NodeDisk(Path directory, DiskRoom room, SyncTimer syncs) {}
@@ -57,57 +63,91 @@ public final class StallMonitor {
         return stall;
     }
 
-    /** Returns why this node must refuse clients now; empty if it need not. Called once a second, by one thread. */
-    public Optional<String> runRound() {
+    /**
+     * Returns whether a node that has not caught up since its start refuses clients. It would give them old values, and could not
+     * announce them as voters. Once it has accepted clients, it keeps them. Thread-safe.
+     */
+    public boolean awaitsCatchUp() {
+        return awaitsCatchUp;
+    }
+
+    /**
+     * Returns the stall for which this node must refuse clients now. Called once a second, by one thread.
+     *
+     * @param caughtUp whether the node has caught up since its start
+     */
+    public Optional<String> runRound(boolean caughtUp) {
         LogStatus status = log.status();
         boolean full = disk.room().low();
         OptionalLong sync = disk.syncs().pendingSinceNanos();
         voters.keySet().retainAll(status.membership().voters());
-        long own = revision.getAsLong();
-        boolean behind = voters.values().stream().anyMatch(each -> each.revision() > own);
+        unreachable.retainAll(status.membership().voters());
+        // Catching up after a start is no stall, unless the disk prevents it.
+        long newest = caughtUp || full
+                ? voters.values().stream()
+                        .mapToLong(MemberHealth::revision)
+                        .max()
+                        .orElse(0)
+                : 0;
         Map<MemberId, MemberHealth> ready = new HashMap<>(voters);
         ready.keySet().retainAll(status.membership().keepers());
         ready.values().removeIf(each -> !each.upkeep().notReady().isEmpty());
-        rule.observe(new StallRule.Round(status.appliedIndex(), sync, behind, !ready.isEmpty()));
-        report(full, sync.isPresent());
+        lag.observe(new LagTracker.Round(revision.getAsLong(), newest, sync, !ready.isEmpty()));
+        report(full);
+
+        // A node that hears from a leader has a majority, even if its own first connections timed out.
+        int lost = status.leader().isPresent() ? 0 : unreachable.size();
+        var others = ReadinessRule.Peers.of(
+                !ready.isEmpty(), status.membership().voters().size(), lost);
+        awaitsCatchUp = afterStart.observe(awaitsCatchUp && !caughtUp, others);
+        boolean stepsAside = whileStalled.observe(lag.isWorseThanOthers(), others);
 
         if (roundsUntilTransfer > 0) roundsUntilTransfer--;
         // A stalled node cannot store its vote, so the others must be able to elect without it.
         boolean othersCanElect =
                 2 * voters.size() > status.membership().voters().size();
-        if (status.isLeader() && (full || (rule.stepsAside() && othersCanElect))) handOver(ready);
+        if (status.isLeader() && (full || (stepsAside && othersCanElect))) handOver(ready);
 
-        boolean waiting = status.appliedIndex() == appliedIndex && status.committedIndex() > appliedIndex;
-        appliedIndex = status.appliedIndex();
-        if (full || waiting || rule.isStuck() || rule.isStalled()) queryVoters(status);
-        else voters.clear();
-        return rule.stepsAside() ? stall : Optional.empty();
+        boolean waiting = status.appliedIndex() < committedIndex || revision.getAsLong() < newest;
+        committedIndex = status.committedIndex();
+        if (full || waiting || awaitsCatchUp || lag.isLate()) {
+            queryVoters(status);
+        } else {
+            voters.clear();
+            unreachable.clear();
+        }
+        return stepsAside ? stall : Optional.empty();
     }
 
-    private void report(boolean full, boolean syncing) {
-        if (rule.isStalled() && stall.isEmpty()) {
-            String reason = describe(full, syncing);
+    private void report(boolean full) {
+        if (lag.isStalled() && stall.isEmpty()) {
+            String reason = describe(full);
             LOG.warn("event=node-stalled reason=\"{}\"", reason);
             stall = Optional.of(reason);
-        } else if (!rule.isStalled() && stall.isPresent()) {
+        } else if (!lag.isStalled() && stall.isPresent()) {
             LOG.info("event=stall-ended");
             stall = Optional.empty();
         }
     }
 
-    private String describe(boolean full, boolean syncing) {
+    private String describe(boolean full) {
         String name = "the disk of " + disk.directory().toAbsolutePath();
         if (full) return name + " is almost full, so the node cannot apply writes";
-        if (syncing) return name + " is stalled: an fsync has taken over " + StallRule.STALL_ROUNDS + " s";
-        return "it has applied no committed write for " + StallRule.STALL_ROUNDS + " s; check " + name;
+        if (lag.hasSlowSyncs()) return name + " is stalled: its fsyncs take seconds or do not return";
+        return "it stays seconds behind the other nodes; check its CPU, its network and " + name;
     }
 
     private void queryVoters(LogStatus status) {
         for (MemberId voter : status.membership().voters()) {
             if (voter.equals(status.self())) continue;
             peers.health(voter).whenComplete((health, failure) -> {
-                if (failure == null) voters.put(voter, health);
-                else voters.remove(voter);
+                if (failure == null) {
+                    voters.put(voter, health);
+                    unreachable.remove(voter);
+                } else {
+                    voters.remove(voter);
+                    unreachable.add(voter);
+                }
             });
         }
     }

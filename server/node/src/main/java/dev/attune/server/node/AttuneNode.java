@@ -33,7 +33,6 @@ import dev.attune.server.login.LdapOptions;
 import dev.attune.server.login.ProviderOptions;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.AdminTokenRecovery;
-import dev.attune.server.membership.CatchUpGate;
 import dev.attune.server.membership.ClientGate;
 import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.membership.LeaderTasks;
@@ -219,16 +218,15 @@ public final class AttuneNode implements AutoCloseable {
                         ? secretKeys.missingKeys()
                         : List.of(),
                 streams::closeAll);
-        CatchUpGate start = new CatchUpGate(core::hasCaughtUp, core.cluster());
         core.setClientRefusal(() -> gate.refusal()
-                .or(() -> awaitsKeys || start.isClosed()
+                .or(() -> awaitsKeys || (!core.hasCaughtUp() && core.stalls().awaitsCatchUp())
                         ? Optional.of(MemberHealth.Upkeep.CATCHING_UP)
                         : Optional.empty()));
-        core.threads().timer().scheduleWithFixedDelay(start::runRound, 1, 1, TimeUnit.SECONDS);
         core.threads().timer().scheduleWithFixedDelay(gate::runRound, 0, 1, TimeUnit.SECONDS);
         core.threads()
                 .watchdog()
-                .scheduleWithFixedDelay(() -> gate.setStall(core.stalls().runRound()), 1, 1, TimeUnit.SECONDS);
+                .scheduleWithFixedDelay(
+                        () -> gate.setStall(core.stalls().runRound(core.hasCaughtUp())), 1, 1, TimeUnit.SECONDS);
     }
 
     private void startBackgroundWork() {
@@ -600,6 +598,7 @@ public final class AttuneNode implements AutoCloseable {
         if (closed) return;
         closed = true;
         instanceWiring.stop();
+        connections.stopAccepting();
         await(CompletableFuture.allOf(listener.shutdown(DRAIN), facades.shutdown(DRAIN)), DRAIN.plusSeconds(1));
         await(instanceWiring.withdraw(), DRAIN);
         await(core.stepDown(), Duration.ofSeconds(3));

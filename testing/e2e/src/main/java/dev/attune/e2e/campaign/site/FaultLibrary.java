@@ -43,7 +43,12 @@ public final class FaultLibrary {
         }
 
         public void stall(boolean stalled) throws IOException {
-            write(Long.BYTES, stalled ? 1 : 0);
+            write(Long.BYTES, stalled ? Long.MAX_VALUE : 0);
+        }
+
+        /** Makes each fsync take this much longer. */
+        public void delaySyncs(Duration delay) throws IOException {
+            write(Long.BYTES, delay.toMillis());
         }
 
         private void write(int position, long number) throws IOException {

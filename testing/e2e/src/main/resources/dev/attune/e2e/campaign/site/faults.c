@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 static const int64_t second = 1000000000;
-static volatile struct { int64_t offset, stalled; } *faults;
+static volatile struct { int64_t offset, sync_millis; } *faults;
 static int (*read_clock)(clockid_t, struct timespec *);
 
 __attribute__((constructor)) static void find(void) {
@@ -28,7 +28,7 @@ __attribute__((constructor)) static void find(void) {
 }
 
 static int sync_after_stall(long call, int file) {
-    while (faults && faults->stalled) usleep(20000);
+    for (int64_t waited = 0; faults && waited < faults->sync_millis; waited += 20) usleep(20000);
     return (int) syscall(call, file);
 }
 

@@ -100,6 +100,7 @@ public record CompatibilityLevel(int number) {
         OLDER_COMMITS_REFUSED(5, "apply refuses a commit that is older than the one that was last applied."),
         PROFILES_ADD(5, "apply --profile imports a Spring profile in addition to that of the environment."),
         WAIT_ONLY_WAITS(5, "With apply, promote and change, --wait does not select the strategy atomic."),
+        QUEUED_EDITS_WAIT(5, "With --if-busy queue, a command waits for a rollout whose keys it would revert."),
         ;
 
         private final int since;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.bootstrap.FirstVote.Decision;
+import dev.attune.harness.junit.OnlyInLongRun;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -141,7 +141,7 @@ final class BeginExplorationTest {
         return now;
     }
 
-    @DisabledIfEnvironmentVariable(named = "ATTUNE_SHORT_RUN", matches = "true")
+    @OnlyInLongRun
     @Test
     @Tag("full")
     void sevenMembers_manyOrders() {

@@ -2,12 +2,12 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.Verdict;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
 /** Policies on a simulated fleet whose instances differ and drift. Seeds of these runs were never used to choose a parameter. */
 @Tag("full")
@@ -19,7 +19,7 @@ class FleetPlantTest {
     private static final double[] OFFSETS = {0, 0.03, 0.1};
     private static final int LOOKS = 60;
 
-    @DisabledIfEnvironmentVariable(named = "ATTUNE_SHORT_RUN", matches = "true")
+    @OnlyInLongRun
     @Test
     @DisplayName("S5: of 2,000 good changes at most 1 % are rolled back")
     void goodChanges_areKept() {
@@ -82,7 +82,7 @@ class FleetPlantTest {
     }
 
     /** As on a machine that is short of processors: a point of fifty is up to eight times as high, for one instance alone. */
-    @DisabledIfEnvironmentVariable(named = "ATTUNE_SHORT_RUN", matches = "true")
+    @OnlyInLongRun
     @Test
     @DisplayName("S5: pauses of single instances roll at most 1 % of good changes back, and hide few bad ones")
     void pauses_areNotTakenForChanges() {

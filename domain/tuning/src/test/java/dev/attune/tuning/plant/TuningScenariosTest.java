@@ -2,6 +2,7 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.RunScope;
 import dev.attune.tuning.control.GoalStep;
 import dev.attune.tuning.statistic.Moments;
 import java.util.List;
@@ -29,7 +30,7 @@ class TuningScenariosTest {
 
     /** The short run takes fewer scenarios, and not fewer seeds, because the limits are for the median of all seeds. */
     static Stream<Scenario.Kind> listScenarios() {
-        int step = "true".equals(System.getenv("ATTUNE_SHORT_RUN")) ? 3 : 1;
+        int step = RunScope.choose(3, 1);
         return Stream.of(Scenario.Kind.values()).filter(kind -> kind.ordinal() % step == 0);
     }
 

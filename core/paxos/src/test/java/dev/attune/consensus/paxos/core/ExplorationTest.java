@@ -2,9 +2,9 @@ package dev.attune.consensus.paxos.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.OnlyInLongRun;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,7 +25,7 @@ final class ExplorationTest {
         assertThat(exploration.isComplete()).as("explored to the end").isTrue();
     }
 
-    @DisabledIfEnvironmentVariable(named = "ATTUNE_SHORT_RUN", matches = "true")
+    @OnlyInLongRun
     @ParameterizedTest
     @CsvSource({"FORGETS_PROMISE,1", "OBEYS_LOWER_BALLOT,0", "HIDES_ACCEPTED,0"})
     void knownBug_isFoundBySameExploration(LocalStates.Bug bug, int crashes) {

@@ -20,8 +20,6 @@ public final class InputReader {
     public static byte[] read(String source, Terminal terminal, Path workingDirectory) throws IOException {
         byte[] bytes;
         if (source.equals("-")) {
-            if (terminal.interactive() && System.console() != null)
-                terminal.say("Reading standard input. Type the value, and then press Enter and Ctrl-D.");
             bytes = terminal.in().readNBytes(BYTES_MAX + 1);
         } else {
             Path path = workingDirectory.resolve(source);

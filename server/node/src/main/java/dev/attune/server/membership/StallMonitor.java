@@ -65,7 +65,7 @@ public final class StallMonitor {
 
     /**
      * Returns whether a node that has not caught up since its start refuses clients. It would give them old values, and could not
-     * announce them as voters. Once it has accepted clients, it keeps them. Thread-safe.
+     * announce them as voters. Once it has accepted clients, only a stall sends them away. Thread-safe.
      */
     public boolean awaitsCatchUp() {
         return awaitsCatchUp;
@@ -82,8 +82,8 @@ public final class StallMonitor {
         OptionalLong sync = disk.syncs().pendingSinceNanos();
         voters.keySet().retainAll(status.membership().voters());
         unreachable.retainAll(status.membership().voters());
-        // Catching up after a start is no stall, unless the disk prevents it.
-        long newest = caughtUp || full
+        // Catching up after a start is no stall, unless the disk prevents it or the node already has clients.
+        long newest = caughtUp || full || !awaitsCatchUp
                 ? voters.values().stream()
                         .mapToLong(MemberHealth::revision)
                         .max()
@@ -110,7 +110,7 @@ public final class StallMonitor {
 
         boolean waiting = status.appliedIndex() < committedIndex || revision.getAsLong() < newest;
         committedIndex = status.committedIndex();
-        if (full || waiting || awaitsCatchUp || lag.isLate()) {
+        if (full || waiting || !caughtUp || lag.isLate()) {
             queryVoters(status);
         } else {
             voters.clear();

@@ -103,7 +103,7 @@ public final class LeaderSearch {
         } else {
             conclude(
                     leader + " is the leader but cannot connect to " + self.id() + " at " + self.peerAddress()
-                            + " (expected: an address of this node that the others can connect to, by --peer-listen or --peers)");
+                            + " (expected: an address of this node that the others can connect to, by --peer-listen or --peers; if it is right, check the network and whether this node is stalled)");
         }
     }
 

@@ -125,6 +125,16 @@ public final class FileService {
         return copies;
     }
 
+    /** Returns the releases of the canary rules that are older than a release. Their instances do not get it. */
+    public List<Long> listOlderCanaries(Principal caller, Coordinate file, long release) {
+        caller.require(file, Verb.READ);
+        return pointer(file, ReadLevel.LINEARIZABLE).pointer.stream()
+                .flatMap(each -> each.gray().stream())
+                .map(GrayRule::release)
+                .filter(each -> each < release)
+                .toList();
+    }
+
     /** Returns any release of a file, even of a deleted one. Fails with {@code NOT_FOUND}. */
     public FileView read(Principal caller, Coordinate file, long number, ReadLevel level) {
         caller.require(file, Verb.READ);

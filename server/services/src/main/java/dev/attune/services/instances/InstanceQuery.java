@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query that each node evaluates over its own instances, so that only the result crosses the network. Queries and results travel as JSON
@@ -80,8 +81,13 @@ public sealed interface InstanceQuery<R> {
         }
     }
 
-    /** Counts the instances that applied or rejected a release, or one of the merged copies that follow it. */
-    record Outcome(String file, long release, int copies) implements InstanceQuery<ReleaseTally> {
+    /**
+     * Counts the instances that applied or rejected a release, or one of the merged copies that follow it.
+     *
+     * @param olderCanaries the releases whose instances are left out; null from a node of an earlier version
+     */
+    record Outcome(String file, long release, int copies, @Nullable List<Long> olderCanaries)
+            implements InstanceQuery<ReleaseTally> {
         @Override
         public Class<ReleaseTally> resultType() {
             return ReleaseTally.class;
@@ -89,7 +95,13 @@ public sealed interface InstanceQuery<R> {
 
         @Override
         public ReleaseTally evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
-            return ReleaseTally.count(instances, file, release, copies);
+            return ReleaseTally.count(
+                    instances.stream().filter(this::getsRelease).toList(), file, release, copies);
+        }
+
+        private boolean getsRelease(InstanceRecord instance) {
+            return olderCanaries == null
+                    || !olderCanaries.contains(instance.offered().getOrDefault(file, 0L));
         }
     }
 

@@ -80,7 +80,11 @@ public final class InstanceService {
         caller.require(file, Verb.READ);
         return query(
                 selectAffected(file, file.application()),
-                new InstanceQuery.Outcome(file.file(), release, files.countCopies(caller, file, release)),
+                new InstanceQuery.Outcome(
+                        file.file(),
+                        release,
+                        files.countCopies(caller, file, release),
+                        files.listOlderCanaries(caller, file, release)),
                 tallies -> tallies.reduce(ReleaseTally.EMPTY, ReleaseTally::plus));
     }
 

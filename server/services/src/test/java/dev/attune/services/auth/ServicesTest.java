@@ -245,6 +245,8 @@ final class ServicesTest {
                 .findRejection(by, FILE, 1));
         matrix.row("FileService.countCopies/3", Set.of(Verb.READ), by -> files.reader()
                 .countCopies(by, FILE, 1));
+        matrix.row("FileService.listOlderCanaries/3", Set.of(Verb.READ), by -> files.reader()
+                .listOlderCanaries(by, FILE, 1));
         matrix.row("FileService.summarize/2", Permission.KNOWN, by -> files.reader()
                 .summarize(by, "prod"));
         administration(

@@ -147,7 +147,8 @@ final class InstanceDirectoryTest {
 
         assertThat(querySecond(new InstanceQuery.Ids()).voting()).containsEntry("orders", List.of("i0", "i1"));
         assertThat(querySecond(new InstanceQuery.Senders())[0].releases()).containsEntry("app.yaml", 1L);
-        assertThat(querySecond(new InstanceQuery.Outcome("app.yaml", 1, 0)).keys())
+        assertThat(querySecond(new InstanceQuery.Outcome("app.yaml", 1, 0, List.of()))
+                        .keys())
                 .containsExactly(new KeyOutcome("size", KeyStatus.Effect.LIVE, 2, ""));
         second.connect("reports-no-reads", 1);
         assertThat(querySecond(new InstanceQuery.ReadKeys())).isEqualTo(new InstanceQuery.KeyUsage(2, Set.of("size")));

@@ -44,8 +44,8 @@ final class OverlayWritesTest extends VotingFixture {
                 "Canary rule trial of orders/app.properties does not get the change of size. It serves canary-1.";
 
         assertThat(ok("set " + file + " size 2"))
-                .contains(east, trial, "use --all-overlays")
-                .doesNotContain("east-2");
+                .contains(east, trial, "use --all-overlays", "1 of 1 instances")
+                .doesNotContain("east-2", "of 2 instances");
         assertThat(ok("rollback " + file + " 2"))
                 .contains(east, trial, "east-2")
                 .doesNotContain("--all-overlays");

@@ -16,9 +16,12 @@ const PHASE_TONES: Partial<Record<Phase, Tone>> = {
   QUEUED: "idle",
 };
 
-export function rolloutStatus({ paused, ended, phase }: Rollout): Status {
+export function rolloutStatus({ paused, ended, phase, restart }: Rollout): Status {
   if (paused && !ended) return { tone: "warning", label: t.paused };
-  return { tone: PHASE_TONES[phase] ?? "active", label: t.phases[phase] };
+  const tone = PHASE_TONES[phase] ?? "active";
+  // A restart alone releases nothing.
+  if (ended && restart?.pendingOnly) return { tone, label: t.writeOutcomes[tone === "done" ? "completed" : "failed"] };
+  return { tone, label: t.phases[phase] };
 }
 
 export function changesFile(rollout: Rollout, file: Coordinate): boolean {

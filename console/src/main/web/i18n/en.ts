@@ -176,10 +176,10 @@ export const en = {
     PRE_COMMIT: "Preparing",
     STAGE: "Rolling out",
     DO_COMMIT: "Committing",
-    ABORTING: "Aborting",
+    ABORTING: "Stopping",
     ROLLING_BACK: "Rolling back",
-    COMMITTED: "Completed",
-    ABORTED: "Aborted",
+    COMMITTED: "Released",
+    ABORTED: "Refused",
     ROLLED_BACK: "Rolled back",
   },
   connectInstall:
@@ -893,7 +893,7 @@ export const en = {
   advanceEffect: "More instances get the release now, without waiting for this stage's time or guards.",
   abort: "Abort",
   abortEffect: "All instances return to the previous release.",
-  abortedSafely: "Aborted, no instance affected",
+  abortedSafely: "Refused, no instance affected",
   objection: (instance: string, rejected: boolean, reason: string) =>
     `${instance} ${rejected ? "rejected" : "could not apply"} the release${reason && `: ${reason}`}`,
   notInEffect: (count: number) => `Not in effect on ${many(count, "instance")}:`,

@@ -156,7 +156,7 @@ function OutcomeNotices({ rollout, instances }: { rollout: Rollout; instances: R
     <>
       {(failed || reason) && (
         <Notice tone={failed ? "failed" : status.tone}>
-          <strong>{phase === "ABORTED" ? t.abortedSafely : status.label}</strong>
+          <strong>{phase === "ABORTED" && !rollout.restart?.pendingOnly ? t.abortedSafely : status.label}</strong>
           <span class="block">
             {reason || t.objection(failed!.id, failed!.state === "REJECTED", localize(failed!.reason))}
           </span>

@@ -103,7 +103,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
                            {"application": "pair", "file": "b.yaml", "text": "v: 2"}]}""")
                         .path("number");
         browser.turnTo(rollout);
-        browser.sees("Completed");
+        browser.sees("Released");
         browser.click("Roll back");
         browser.confirm("Roll back");
         for (String file : List.of("a.yaml", "b.yaml")) awaitContent("envs/dev/apps/pair/files/" + file, "v: 1\n");
@@ -123,7 +123,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.open("audit?target=audited");
 
         browser.sees("audited / shop / a.yaml r1");
-        browser.sees("Rollout 1 audited / shop / a.yaml r2 sale Completed");
+        browser.sees("Rollout 1 audited / shop / a.yaml r2 sale Released");
         assertThat(browser.text()).containsOnlyOnce("Rollout 1");
 
         server.put("audited", "vault", "a.properties", "password={secret}s3cret");

@@ -157,7 +157,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.sees("pool.size 20 12");
         browser.confirm("Roll back");
 
-        browser.sees("Completed");
+        browser.sees("Released");
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> instances.stream().allMatch(each -> size(each).equals("12")));
@@ -214,7 +214,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.click(rollout);
 
         browser.sees("orders-1 pool.size: 31 (expected: <= 30)");
-        browser.sees("Aborted, no instance affected orders/orders-1 rejected the release: pool.size: 31");
+        browser.sees("Refused, no instance affected orders/orders-1 rejected the release: pool.size: 31");
         assertThat(browser.clicks()).isLessThanOrEqualTo(1);
 
         browser.click("Edit and try again");

@@ -37,7 +37,7 @@ final class WriteHistoryTest extends VotingFixture {
                         "orders/app.properties release 3",
                         "size: 1 -> 2",
                         "applied on 1 of 1 instances");
-        assertThat(ok("history " + file)).contains("rolled-back").doesNotContain("aborted");
+        assertThat(ok("history " + file)).contains("rolled back").doesNotContain("aborted");
         ok("audit verify");
     }
 

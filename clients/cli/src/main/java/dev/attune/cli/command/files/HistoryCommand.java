@@ -158,7 +158,7 @@ public final class HistoryCommand extends BaseCommand {
         if (current != null && entry.info().release() == current) return "current";
         if (entry.rule() != null) return "canary " + entry.rule();
         if ("released".equals(entry.outcome())) return "";
-        if (entry.result() != null) return entry.result();
+        if (entry.result() != null) return entry.result().replace('-', ' ');
         return entry.gray() && !"pending".equals(entry.outcome())
                 ? "canary (ended)"
                 : Objects.requireNonNullElse(entry.outcome(), "");

@@ -171,7 +171,8 @@ public final class ReleaseGate {
         KeyEdit first = keys.keys().get(0);
         String key = address + " " + first.key() + (first.profile() == null ? "" : " --profile " + first.profile());
         if (first.value() == null) return "attune unset " + key + " --submit";
-        return "attune set " + key + (SecretMarks.isSecret(first.value()) ? " --secret" : "") + " -f - --submit";
+        return "attune set " + key + (SecretMarks.isSecret(first.value()) ? " --secret -f LOCAL" : " VALUE")
+                + " --submit";
     }
 
     /** Returns the audit records and the notification of an emergency release. */

@@ -128,7 +128,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         ok("settings env p9 --app-approvals pay=1");
         put("p9/docs/a.properties", "size=1\n");
         assertThat(exits(1, "set p9/pay/a.properties size 2"))
-                .contains("attune set p9/pay/a.properties size -f - --submit");
+                .contains("attune set p9/pay/a.properties size VALUE --submit");
         node.ok("2", "set", "p9/pay/a.properties", "size", "-f", "-", "--submit");
         String id = changes("p9", "REVIEW").get(0);
         ok(node.as("reviewer9", "publisher"), "change approve p9 " + id);

@@ -85,7 +85,9 @@ public final class AuditCommands {
                             each.who(),
                             ApiWords.of(context).action(each.action()),
                             each.target(),
-                            each.detail());
+                            each.action().startsWith("tune.")
+                                    ? TimeFormatter.localizeSentence(each.detail())
+                                    : TimeFormatter.localizeMessage(each.detail()));
                 return context.show(table);
             });
             return 0;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.api.settings.FileSettingsResponse;
+import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.TuningBudgets;
@@ -40,8 +41,8 @@ final class SettingsTables {
                 table,
                 "freeze",
                 settings.freezes().stream()
-                        .map(each ->
-                                each.from() + ".." + each.to() + (each.reason().isEmpty() ? "" : " " + each.reason()))
+                        .map(each -> TimeFormatter.show(each.from()) + ".." + TimeFormatter.show(each.to())
+                                + (each.reason().isEmpty() ? "" : " " + each.reason()))
                         .toList());
         addEach(table, "emergency-policy", orEmpty(settings.emergencyPolicies()));
         TuningBudgets defaults = TuningBudgets.DEFAULT;

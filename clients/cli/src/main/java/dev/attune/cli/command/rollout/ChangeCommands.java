@@ -250,7 +250,8 @@ public final class ChangeCommands {
                         .append(ApiWords.of(context).state(change.state()))
                         .append('\n');
                 if (!change.message().isEmpty())
-                    out.append(SafeText.of(change.message()).indent(2));
+                    out.append(SafeText.of(TimeFormatter.localizeMessage(change.message()))
+                            .indent(2));
                 if (change.digest() != null)
                     out.append("digest ").append(change.digest()).append('\n');
                 if (change.due() != null)
@@ -268,7 +269,7 @@ public final class ChangeCommands {
                 if (change.note() != null)
                     out.append(findFailure(change, ApiWords.of(context))
                                     .map(FailedRelease::describe)
-                                    .orElse(change.note()))
+                                    .orElse(TimeFormatter.localizeMessage(change.note())))
                             .append('\n');
                 for (String file : orEmpty(details.conflicts()))
                     out.append("conflict: " + file + " has a newer release that cannot be merged with this change\n");

@@ -55,9 +55,10 @@ public enum ApiWords {
         return state(phase);
     }
 
-    /** Returns an error message of the API, preceded by the outcome if it reports a refused write. */
+    /** Returns an error message of the API with local times, preceded by the outcome if it reports a refused write. */
     public static String describeError(String message) {
-        return message.startsWith("Nothing was published: ") ? "Refused. " + message : message;
+        return (message.startsWith("Nothing was published: ") ? "Refused. " : "")
+                + TimeFormatter.localizeMessage(message);
     }
 
     /** Returns the API's name for the word of an instance's state, or for that name in any letter case. */

@@ -97,7 +97,11 @@ public final class RollbackRunner {
         return SafeText.line("Undo of " + (plan.write() == null ? "a change" : "write " + plan.write()) + " by "
                 + plan.author()
                 + (plan.abortedRollout() == null ? "" : " (aborts rollout " + plan.abortedRollout() + ")")
-                + plan.message().lines().findFirst().map(first -> ": " + first).orElse(""));
+                + plan.message()
+                        .lines()
+                        .findFirst()
+                        .map(first -> ": " + TimeFormatter.localizeMessage(first))
+                        .orElse(""));
     }
 
     private void show(ApiResponse<?> plan, String text) {

@@ -15,7 +15,10 @@ public final class TimeFormatter {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT);
     private static final String UTC_TIME = "\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]{8,18}Z";
     private static final Pattern IN_SENTENCE = Pattern.compile("(?<=^|until |since )" + UTC_TIME);
-    private static final Pattern IN_DEFAULT_MESSAGE = Pattern.compile("(?<=^Roll back to )" + UTC_TIME + "$");
+    // A tuning decision starts with its time, its policy and the policy's version.
+    private static final Pattern IN_MESSAGE = Pattern.compile(
+            "(?<=Roll back to |frozen until |freeze until |approved for |token expired at |data only since )" + UTC_TIME
+                    + "|" + UTC_TIME + "(?= \\S+ r\\d+-\\p{XDigit}+ )");
 
     private TimeFormatter() {}
 
@@ -53,13 +56,13 @@ public final class TimeFormatter {
         return localize(IN_SENTENCE, sentence, zone);
     }
 
-    /** Returns the default message of a rollback with its time in the local zone, and any other message of a write unchanged. */
+    /** Returns a message with the server's times in the local zone. It may quote a user's text or value, whose times stay as they are. */
     public static String localizeMessage(String message) {
         return localizeMessage(message, ZoneId.systemDefault());
     }
 
     static String localizeMessage(String message, ZoneId zone) {
-        return localize(IN_DEFAULT_MESSAGE, message, zone);
+        return localize(IN_MESSAGE, message, zone);
     }
 
     private static String localize(Pattern times, String text, ZoneId zone) {

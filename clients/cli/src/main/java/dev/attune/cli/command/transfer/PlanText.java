@@ -9,6 +9,7 @@ import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.command.support.FailedRelease;
 import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.cli.output.CliJson;
@@ -42,7 +43,8 @@ final class PlanText {
         if (plan.changes().size() > 1)
             text.append("The files need " + plan.changes().size()
                     + " changes. Each change is atomic, but the series is not.\n");
-        listConditions(plan).forEach(each -> text.append(each).append('\n'));
+        listConditions(plan).forEach(each -> text.append(TimeFormatter.localizeMessage(each))
+                .append('\n'));
         return text + summarize(plan);
     }
 
@@ -125,7 +127,7 @@ final class PlanText {
         return FailedRelease.find(change.state(), change.note())
                 .map(failure -> " was " + failure.describe())
                 .orElseGet(() -> " is " + change.state().toLowerCase(Locale.ROOT) + " and not released"
-                        + (change.note().isEmpty() ? "." : ": " + change.note()));
+                        + (change.note().isEmpty() ? "." : ": " + TimeFormatter.localizeMessage(change.note())));
     }
 
     /** Returns the skipped files with their reasons below a heading; empty if there are none. */

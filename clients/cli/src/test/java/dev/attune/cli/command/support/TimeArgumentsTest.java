@@ -111,9 +111,20 @@ class TimeArgumentsTest {
 
         assertThat(TimeFormatter.localizeSentence("2027-01-01 01:00:00Z pinned until 2027-01-01T05:00:00.250Z.", zone))
                 .isEqualTo("2027-01-01 02:00:00 pinned until 2027-01-01 06:00:00.");
-        assertThat(TimeFormatter.localizeMessage("Roll back to 2027-01-01T01:00:00Z", zone))
-                .isEqualTo("Roll back to 2027-01-01 02:00:00");
         assertThat(TimeFormatter.localizeMessage(own, zone)).isEqualTo(own);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Roll back to TIME (change 3)",
+                "releases are frozen until TIME: Holidays",
+                "Change 3 was approved for TIME. Release it as requested",
+                "TIME pool r1-914c6e40 changes pool.size from 2 to 4"
+            })
+    void messageOfTheServer_isLocalized(String message) {
+        assertThat(TimeFormatter.localizeMessage(message.replace("TIME", "2027-01-01T01:00:00Z"), NOW.getZone()))
+                .isEqualTo(message.replace("TIME", "2027-01-01 02:00:00"));
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ public final class TimeFormatter {
         return localize(IN_SENTENCE, sentence, zone);
     }
 
-    /** Returns a message with the server's times in the local zone. It may quote a user's text or value, whose times stay as they are. */
+    /** Localizes only the times in the server's known phrases, because a message may quote a user's text or value. */
     public static String localizeMessage(String message) {
         return localizeMessage(message, ZoneId.systemDefault());
     }

@@ -143,15 +143,15 @@ final class StoredFormatsTest {
                         .flatExtracting(LevelPreview.Behavior::affected)
                         .containsExactly("prod/orders/default/application.yaml");
                 assertAuditChainIsIntact(reads);
-                if (start == 1) levels.set(ada, 5);
+                if (start == 1) levels.set(ada, 6);
                 assertAuditChainIsIntact(reads);
                 levels.set(ada, 2);
             }
             assertThat(Files.readString(identity).equals(unmarked)).isEqualTo(start == 0);
         }
 
-        Files.writeString(identity, Files.readString(identity).replace("format 5", "format 6"));
-        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 5");
+        Files.writeString(identity, Files.readString(identity).replace("format 6", "format 7"));
+        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 6");
     }
 
     @ParameterizedTest

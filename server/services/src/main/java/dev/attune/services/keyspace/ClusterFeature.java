@@ -40,13 +40,14 @@ public enum ClusterFeature {
     MERGED_WRITES(4, "A write during a rollout of its file"),
     COUNTED_STARTS(4, "A rollout that restarts all instances"),
     FIFTH_LEVEL(5, "Compatibility level 5"),
+    SIXTH_LEVEL(6, "Compatibility level 6"),
     ;
 
     /**
-     * The level of this version; the last released one is 4. The first feature that is added after a release raises it. A member that
+     * The level of this version; the last released one is 5. The first feature that is added after a release raises it. A member that
      * announces none has level 0.
      */
-    public static final int SUPPORTED_LEVEL = 5;
+    public static final int SUPPORTED_LEVEL = 6;
 
     private final int level;
     private final String subject;

@@ -83,7 +83,8 @@ public final class LevelService {
                     case 0, 1, 2 -> ClusterFeature.COMPATIBILITY_LEVEL;
                     case 3 -> ClusterFeature.THIRD_LEVEL;
                     case 4 -> ClusterFeature.FOURTH_LEVEL;
-                    default -> ClusterFeature.FIFTH_LEVEL;
+                    case 5 -> ClusterFeature.FIFTH_LEVEL;
+                    default -> ClusterFeature.SIXTH_LEVEL;
                 });
 
         List<Operation> writes = new ArrayList<>();

@@ -105,7 +105,7 @@ final class UpgradeProgramsIT {
             node.awaitExit(TIMEOUT);
             assertThat(Files.readString(node.log()))
                     .containsPattern(
-                            "data format 5, (which needs a later version|and this version reads formats up to)");
+                            "data format 6, (which needs a later version|and this version reads formats up to)");
         }
     }
 
@@ -127,11 +127,11 @@ final class UpgradeProgramsIT {
         boolean wasFirstLevel = level == 0;
         assertThat(cli.runOrFail("cluster", "doctor")).contains("attune cluster level");
         String preview = cli.runOrFail("cluster", "level");
-        assertThat(preview).contains("Level 5:", "cannot be downgraded");
+        assertThat(preview).contains("Level 6:", "cannot be downgraded");
         if (level < 2) assertThat(preview).contains("Level 2:", "prod/shop/default/application.properties");
         if (wasFirstLevel) assertThat(preview).contains("prod/flags/default/flags.json", "token programs");
 
-        assertThat(cli.runOrFail("cluster", "level", "5")).contains("can no longer be downgraded");
+        assertThat(cli.runOrFail("cluster", "level", "6")).contains("can no longer be downgraded");
 
         assertThat(current.run("env", "--env=prod", "--app=shop").code()).isNotZero();
         Map<String, String> changed = sendRequests();

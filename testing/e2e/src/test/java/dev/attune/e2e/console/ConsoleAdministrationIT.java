@@ -27,7 +27,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     @BeforeAll
     void firstVisit_leadsToAFileAnInstanceAndAChange() throws Exception {
         // A TestServer starts at an old level, at which every rollback passes approvals.
-        api("PUT", "cluster/level", "{\"level\": 5}");
+        api("PUT", "cluster/level", "{\"level\": 6}");
         logIn(server.token());
         browser.open("");
         browser.click("Create file");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleUndoIT extends ConsoleFixture {
     @BeforeAll
     void raiseLevel() throws Exception {
-        api("PUT", "cluster/level", "{\"level\": 5}");
+        api("PUT", "cluster/level", "{\"level\": 6}");
     }
 
     @Test

@@ -122,7 +122,7 @@ class ForecastCommandsTest extends VotingFixture {
             assertThat(ok(plan("size=4\n").replace("--dry-run", "--wait")))
                     .contains("rollout 2", "From compatibility level 5");
         } finally {
-            ok("cluster level 5");
+            ok("cluster level 6");
         }
     }
 

@@ -72,7 +72,7 @@ final class OverlayWritesTest extends VotingFixture {
         try {
             assertThat(ok("set " + file + " size 4")).contains("Canary rule trial");
         } finally {
-            ok("cluster level 5");
+            ok("cluster level 6");
         }
     }
 

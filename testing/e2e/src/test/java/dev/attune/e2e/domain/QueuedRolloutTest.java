@@ -56,7 +56,7 @@ final class QueuedRolloutTest extends VotingFixture {
             assertThat(ok(release("size=2") + " --if-busy queue"))
                     .contains("lacks the values of rollout 1", "rollout 2");
         } finally {
-            ok("cluster level 5");
+            ok("cluster level 6");
         }
     }
 

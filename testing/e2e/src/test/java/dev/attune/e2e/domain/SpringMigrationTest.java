@@ -108,7 +108,7 @@ final class SpringMigrationTest extends SharedNodeFixture {
                     .contains("From compatibility level 5")
                     .doesNotContain("deleted");
         } finally {
-            ok("cluster level 5");
+            ok("cluster level 6");
         }
         edit("application-" + environment + ".yml", "region: asia\n");
         assertThat(apply(0, " --profile mysql")).doesNotContain("warning");

@@ -1,5 +1,7 @@
 package dev.attune.http;
 
+import dev.attune.api.warnings.CodedWarning;
+
 /** The headers that a route can declare for the OpenAPI document. */
 public enum ApiHeader {
     IF_MATCH("If-Match", true, "Proceeds only if the current ETag is one of these."),
@@ -19,6 +21,7 @@ public enum ApiHeader {
             "Attune-Warning",
             false,
             "A problem that did not stop the write, such as an instance that did not respond."),
+    CODED_WARNINGS(CodedWarning.HEADER, false, "A JSON array of warnings, each with a code and a message."),
     DELIVERY("Attune-Delivery", false, "How many instances applied the write, if they voted on it."),
     VOTES("Attune-Votes", false, "How many instances accepted a checked write. 0 means that nobody checked it."),
     ROLLOUT("Attune-Rollout", false, "With status 202: ENV/NUMBER of the rollout that decides the write's outcome."),

@@ -33,6 +33,7 @@ public final class Request {
     private final RequestMemory memory;
     private final Reservation responseMemory;
     private final WorkerPool workers;
+    private final RequestWarnings warnings = new RequestWarnings();
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
     private final CompletableFuture<Void> parked = new CompletableFuture<>();
     private final CompletableFuture<Void> idleTimeoutSuspended = new CompletableFuture<>();
@@ -238,6 +239,10 @@ public final class Request {
 
     /** Runs a blocking step of this request on a worker thread. */
     public <T> CompletableFuture<T> onWorker(Supplier<T> step) {
-        return CompletableFuture.supplyAsync(() -> memory.run(step), workers);
+        return CompletableFuture.supplyAsync(() -> warnings.collect(() -> memory.run(step)), workers);
+    }
+
+    RequestWarnings warnings() {
+        return warnings;
     }
 }

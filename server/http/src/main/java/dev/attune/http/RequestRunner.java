@@ -43,7 +43,9 @@ final class RequestRunner {
             admitted = admitted.thenRunAsync(() -> {}, start -> loop.runOnContext(go -> start.run()));
         }
         return admitted.thenCompose(start -> handler.handle(request))
-                .thenApply(reply -> count(request, EntityTags.condition(request, reply)))
+                .thenApply(reply -> count(
+                        request,
+                        EntityTags.condition(request, request.warnings().addTo(reply))))
                 .whenComplete((counted, failure) -> {
                     memory.release();
                     request.responseMemory().close();

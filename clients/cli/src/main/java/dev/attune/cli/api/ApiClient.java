@@ -2,6 +2,8 @@ package dev.attune.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.problem.Problem;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.model.AttuneException;
@@ -53,6 +55,7 @@ public final class ApiClient {
     private String delivery = "";
     private OptionalLong votes = OptionalLong.empty();
     private boolean retries = true;
+    private Consumer<CodedWarning> warnings = warning -> {};
 
     /** Sends one request and blocks, as {@link HttpClient#send} does. */
     @FunctionalInterface
@@ -91,6 +94,12 @@ public final class ApiClient {
     /** Makes this client try each endpoint only once, for requests that a command can do without. */
     public ApiClient withoutRetries() {
         retries = false;
+        return this;
+    }
+
+    /** Makes this client pass on the coded warnings of all responses. */
+    public ApiClient reportWarningsTo(Consumer<CodedWarning> receiver) {
+        warnings = receiver;
         return this;
     }
 
@@ -156,7 +165,7 @@ public final class ApiClient {
             long sentNanos = System.nanoTime();
             try {
                 HttpResponse<InputStream> response = http.send(build(request, requestId), bodyOf(request));
-                response.headers().allValues("Attune-Warning").forEach(each -> messages.accept("warning: " + each));
+                reportWarnings(response);
                 if (response.statusCode() < 300) return awaitInstances(request, response);
                 failure = refusal(problem(response));
                 if (failure.code().retry() != ErrorCode.Retry.SAFE) throw failure;
@@ -186,6 +195,19 @@ public final class ApiClient {
             endpoint = (endpoint + 1) % connection.endpoints().size();
         }
         throw failure;
+    }
+
+    private void reportWarnings(HttpResponse<InputStream> response) {
+        response.headers().allValues("Attune-Warning").forEach(each -> messages.accept("warning: " + each));
+        for (String header : response.headers().allValues(CodedWarning.HEADER)) {
+            try {
+                for (JsonNode each : CliJson.parse(header.getBytes(StandardCharsets.UTF_8)))
+                    warnings.accept(CliJson.read(each, CodedWarning.class));
+            } catch (IllegalArgumentException | AttuneException e) {
+                // A header that a proxy has truncated must not make a committed write look failed.
+                warnings.accept(WarningCode.OTHER.with(header));
+            }
+        }
     }
 
     private HttpResponse<InputStream> awaitInstances(ApiRequest request, HttpResponse<InputStream> response) {

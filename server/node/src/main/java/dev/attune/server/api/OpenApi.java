@@ -63,6 +63,7 @@ public final class OpenApi {
         ArrayNode security = operation.putArray("security");
         if (route.permission() != Permission.PUBLIC) security.addObject().putArray("token");
         List<ApiHeader> headers = new ArrayList<>(route.contract().headers());
+        headers.add(ApiHeader.CODED_WARNINGS);
         // The listener evaluates these conditions for every read that has an ETag.
         boolean conditional = route.method().equals("GET") && headers.contains(ApiHeader.ETAG);
         if (conditional) headers.addAll(List.of(ApiHeader.IF_MATCH, ApiHeader.IF_NONE_MATCH));

@@ -2,6 +2,7 @@ package dev.attune.server.session;
 
 import dev.attune.access.Principal;
 import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
@@ -259,23 +260,24 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void publish(ClientFrame.Publish frame) {
         notices.countWrite();
-        startFileCall(frame.id(), () -> startPublishing(frame)
-                .thenCompose(done -> released(frame.id(), frame.file(), done, List.of())));
+        RequestWarnings coded = new RequestWarnings();
+        startFileCall(frame.id(), () -> startPublishing(frame, coded)
+                .thenCompose(done -> released(frame.id(), frame.file(), done, List.of(), coded)));
     }
 
     /**
      * Waking a thread costs more than planning a small file. So one thread plans this session's small files in turn, starts their commits
      * in batches, and does not wait for them. Only a large file, a vote or a further attempt gets a thread of its own.
      */
-    private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame) {
+    private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame, RequestWarnings coded) {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
         Function<Supplier<PublishResult>, CompletableFuture<PublishResult>> worker =
-                write -> onWorker(() -> awaitOutcome(frame.id(), write.get()));
+                write -> onWorker(() -> awaitOutcome(frame.id(), coded.collect(write)));
         if (frameBytes > MemoryPool.SMALL_BYTES)
             return worker.apply(() -> publisher.publish(principal, frame.file(), frame.text(), options));
-        return planner.submit(() ->
-                        runAsRequest(() -> publisher.beginPublish(principal, frame.file(), frame.text(), options)))
+        return planner.submit(() -> runAsRequest(() ->
+                        coded.collect(() -> publisher.beginPublish(principal, frame.file(), frame.text(), options))))
                 .thenCompose(planned -> planned.start(worker));
     }
 
@@ -287,8 +289,10 @@ final class ServerSession implements ClientFrame.Handler {
                     List<String> warnings = sendsWarnings()
                             ? publisher.previewRollback(principal, frame.file(), frame.release(), true, options)
                             : List.of();
-                    PublishResult done = publisher.rollback(principal, frame.file(), frame.release(), options);
-                    return released(frame.id(), frame.file(), awaitOutcome(frame.id(), done), warnings);
+                    RequestWarnings coded = new RequestWarnings();
+                    PublishResult done =
+                            coded.collect(() -> publisher.rollback(principal, frame.file(), frame.release(), options));
+                    return released(frame.id(), frame.file(), awaitOutcome(frame.id(), done), warnings, coded);
                 })
                 .thenCompose(Function.identity()));
     }
@@ -345,16 +349,21 @@ final class ServerSession implements ClientFrame.Handler {
 
     /** Completes with the response to a write. It takes a thread only if the warnings need the store. */
     private CompletableFuture<byte[]> released(
-            long id, Coordinate file, PublishResult done, List<String> earlierWarnings) {
+            long id, Coordinate file, PublishResult done, List<String> earlierWarnings, RequestWarnings coded) {
         Function<List<String>, byte[]> encode = warnings -> ServerFrameCodec.encode(
                 new ServerFrame.Released(id, done.revision(), done.created(), done.release(), warnings));
         if (!sendsWarnings()) return CompletableFuture.completedFuture(encode.apply(List.of()));
         return services.files()
                 .publisher()
                 .findWarnings(principal, file, done, services.workers())
-                .thenApply(found -> encode.apply(Stream.concat(
-                                Stream.of(done.delivery().warning()),
-                                Stream.concat(earlierWarnings.stream(), found.stream()))
+                .thenApply(found -> encode.apply(Stream.of(
+                                List.of(done.delivery().warning()),
+                                earlierWarnings,
+                                found,
+                                coded.list().stream()
+                                        .map(each -> each.message() + " [" + each.code() + "]")
+                                        .toList())
+                        .flatMap(List::stream)
                         .filter(each -> !each.isEmpty())
                         .toList()));
     }

@@ -11,6 +11,7 @@ import dev.attune.cli.output.OutputFormat;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.output.Terminal;
+import dev.attune.cli.output.WarningLog;
 import dev.attune.config.settings.CompatibilityLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ public final class CommandContext {
     private final Map<String, String> environment;
     private final Path workingDirectory;
     private final LevelLookup level;
+    private final WarningLog warnings;
     private final BiFunction<Connection, Consumer<String>, ApiClient> clients;
     private volatile @Nullable Connection cachedConnection;
     private volatile boolean foundNothing;
@@ -48,6 +50,7 @@ public final class CommandContext {
         this.clients = clients;
         this.options = options;
         this.terminal = terminal;
+        this.warnings = new WarningLog(terminal);
         this.environment = environment;
         this.workingDirectory = workingDirectory;
         this.level = new LevelLookup(() -> client().withoutRetries());
@@ -66,6 +69,10 @@ public final class CommandContext {
 
     public Terminal terminal() {
         return terminal;
+    }
+
+    public WarningLog warnings() {
+        return warnings;
     }
 
     /** Returns the environment variables of the process. */
@@ -122,7 +129,7 @@ public final class CommandContext {
 
     /** Creates a client for {@link #connection()}. */
     public ApiClient client() {
-        return clients.apply(connection(), message -> terminal().say(message));
+        return clients.apply(connection(), message -> terminal().say(message)).reportWarningsTo(warnings::add);
     }
 
     public boolean json() {

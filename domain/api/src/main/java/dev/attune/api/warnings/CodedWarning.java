@@ -1,0 +1,12 @@
+package dev.attune.api.warnings;
+
+/**
+ * A doubt about a write or a rule, which does not stop it.
+ *
+ * @param code the word of a {@link WarningCode}, or a code of a newer version
+ * @param message names the file, key or rule. It contains no secret, and may change between versions
+ */
+public record CodedWarning(String code, String message) {
+    /** The response header with a JSON array of warnings. */
+    public static final String HEADER = "Attune-Coded-Warnings";
+}

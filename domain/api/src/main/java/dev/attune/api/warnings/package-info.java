@@ -1,0 +1,5 @@
+/** Warnings and their stable codes. */
+@NullMarked
+package dev.attune.api.warnings;
+
+import org.jspecify.annotations.NullMarked;

@@ -16,6 +16,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no leader: it cannot change anything."
           description: "Start the missing nodes, or mend the network between them."
+      - alert: AttuneProblem
+        # A node without a leader has old data, and would blame the others.
+        expr: max by (job, code) (attune_problems and on (job, instance) attune_log_has_leader == 1) > 0
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has the problem {{ $labels.code }}."
+          description: "The console's overview and attune cluster doctor say what is affected and what to do."
       - alert: AttuneReplicaStale
         expr: attune_replica_data_age_seconds > 60
         for: 1m

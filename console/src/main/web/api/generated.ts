@@ -1921,6 +1921,25 @@ export interface components {
             /** @description Whether the request may be retried. */
             retry: string;
         };
+        ProblemList: {
+            /** @description False if the caller may not see the problems of the nodes. */
+            includesNodes: boolean;
+            problems: components["schemas"]["ProblemListEntry"][];
+        };
+        ProblemListEntry: {
+            /** @description problem or advice */
+            severity: string;
+            code: string;
+            /** @description Such as a node or an application; empty for the whole cluster. */
+            subject: string;
+            what: string;
+            /** @description What to do. */
+            next: string;
+            /** @description When it was first seen. */
+            since?: string;
+            /** @description Whether it makes the doctor fail at the cluster's compatibility level. */
+            failsDoctor: boolean;
+        };
         ProfileRequest: {
             tried?: components["schemas"]["ProfileRequestTrial"][];
         };
@@ -3096,6 +3115,8 @@ export type PolicyList = components['schemas']['PolicyList'];
 export type PolicyMeasurements = components['schemas']['PolicyMeasurements'];
 export type PolicyMeasurementsPoint = components['schemas']['PolicyMeasurementsPoint'];
 export type Problem = components['schemas']['Problem'];
+export type ProblemList = components['schemas']['ProblemList'];
+export type ProblemListEntry = components['schemas']['ProblemListEntry'];
 export type ProfileRequest = components['schemas']['ProfileRequest'];
 export type ProfileRequestTrial = components['schemas']['ProfileRequestTrial'];
 export type ProfileResponse = components['schemas']['ProfileResponse'];

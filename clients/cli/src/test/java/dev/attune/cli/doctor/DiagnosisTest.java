@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.access.TokenInfo;
 import dev.attune.api.cluster.MemberReport;
+import dev.attune.api.health.Diagnosis;
+import dev.attune.api.health.Finding;
 import dev.attune.cli.output.CliJson;
 import java.time.Instant;
 import java.util.List;

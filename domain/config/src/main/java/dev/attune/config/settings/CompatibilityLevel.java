@@ -101,6 +101,9 @@ public record CompatibilityLevel(int number) {
         PROFILES_ADD(5, "apply --profile imports a Spring profile in addition to that of the environment."),
         WAIT_ONLY_WAITS(5, "With apply, promote and change, --wait does not select the strategy atomic."),
         QUEUED_EDITS_WAIT(5, "With --if-busy queue, a command waits for a rollout whose keys it would revert."),
+        EVERY_PROBLEM_COUNTS(
+                6,
+                "attune cluster doctor also fails for problems of applications, channels, rollouts and background tasks."),
         ;
 
         private final int since;

@@ -1,5 +1,7 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.record.RolloutRecord;
+
 /**
  * An operator's command for a running rollout.
  *
@@ -23,6 +25,11 @@ public record RolloutControl(Kind kind, String author, String reason, StopCause 
         PROMOTE,
         /** Ends the rollout and retains or restores the previous releases. */
         ABORT
+    }
+
+    /** Returns whether an operator has paused a rollout, and not the server. */
+    public static boolean isPausedByCommand(RolloutRecord record) {
+        return record.paused() && record.reason().startsWith("paused by ");
     }
 
     /** Returns the reason to store in the record: {@code word by author: reason}. */

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Converts the state of the cluster to the records of the REST API. */
-final class ClusterJson {
+public final class ClusterJson {
     private static final MemberReport.Replica NO_REPLICA =
             new MemberReport.Replica(null, null, null, null, null, null, null, null, null);
     private static final MemberReport.Upkeep NO_UPKEEP =
@@ -54,7 +54,7 @@ final class ClusterJson {
                 status.alarms());
     }
 
-    static MemberList toMembers(ClusterStatus status, Map<MemberId, MemberHealth> health) {
+    public static MemberList toMembers(ClusterStatus status, Map<MemberId, MemberHealth> health) {
         long newest = health.values().stream()
                 .mapToLong(MemberHealth::appliedIndex)
                 .max()

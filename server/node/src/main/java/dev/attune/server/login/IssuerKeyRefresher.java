@@ -4,7 +4,9 @@ import dev.attune.http.Problems;
 import dev.attune.services.auth.TrustRule;
 import dev.attune.services.auth.TrustService;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.problems.TaskFailures;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -17,6 +19,7 @@ public final class IssuerKeyRefresher {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeyRefresher.class);
     // Anybody can send a token with an unknown key, so this limits the requests to an issuer.
     private static final long PAUSE_MILLIS = 1_000;
+    private static final String TASK = "issuer-keys";
 
     private final TrustService trust;
     private final Executor threads = LoginThreads.create();
@@ -27,12 +30,14 @@ public final class IssuerKeyRefresher {
     }
 
     /** Refreshes every issuer in turn, so that a key that was withdrawn stops working. Completes when all were tried. */
-    public CompletableFuture<?> refreshAll() {
+    public CompletableFuture<?> refreshAll(TaskFailures failures) {
         return trust.read(ReadLevel.STALE).thenCompose(current -> {
-            CompletableFuture<?> all = CompletableFuture.completedFuture(null);
+            CompletableFuture<Optional<Throwable>> all = CompletableFuture.completedFuture(Optional.empty());
             for (TrustRule.Issuer each : current.keys().keySet())
-                all = all.thenCompose(before -> refresh(each).handle((keys, logged) -> true));
-            return all;
+                all = all.thenCompose(before ->
+                        refresh(each).handle((keys, failure) -> before.or(() -> Optional.ofNullable(failure))));
+            return all.thenAccept(first ->
+                    first.ifPresentOrElse(failure -> failures.record(TASK, failure), () -> failures.clear(TASK)));
         });
     }
 

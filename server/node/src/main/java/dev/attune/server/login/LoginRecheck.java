@@ -5,6 +5,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.auth.LoginService;
 import dev.attune.services.auth.LoginSource;
+import dev.attune.services.problems.TaskFailures;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -17,13 +18,17 @@ import org.slf4j.LoggerFactory;
 public final class LoginRecheck {
     private static final Logger LOG = LoggerFactory.getLogger(LoginRecheck.class);
 
+    private static final String TASK = "ldap-recheck";
+
+    private final TaskFailures failures;
     private final LoginService logins;
     private final Supplier<Optional<LdapDirectory>> directory;
     private final Executor thread = LoginThreads.create();
     private final AtomicBoolean running = new AtomicBoolean();
 
     /** @param directory empty while this node has none, or does not lead */
-    public LoginRecheck(LoginService logins, Supplier<Optional<LdapDirectory>> directory) {
+    public LoginRecheck(LoginService logins, Supplier<Optional<LdapDirectory>> directory, TaskFailures failures) {
+        this.failures = failures;
         this.logins = logins;
         this.directory = directory;
     }
@@ -31,11 +36,14 @@ public final class LoginRecheck {
     /** Starts a round unless one is running. Does not block. */
     public void start() {
         Optional<LdapDirectory> ldap = directory.get();
+        if (ldap.isEmpty()) failures.clear(TASK);
         if (ldap.isEmpty() || !running.compareAndSet(false, true)) return;
         thread.execute(() -> {
             try {
                 run(ldap.get());
+                failures.clear(TASK);
             } catch (RuntimeException e) {
+                failures.record(TASK, e);
                 LOG.warn("event=login-recheck-failed reason=\"{}\"", e.getMessage());
             } finally {
                 running.set(false);

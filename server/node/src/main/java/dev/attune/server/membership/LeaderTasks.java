@@ -54,17 +54,19 @@ public final class LeaderTasks {
         }
 
         void start() {
-            if (leading.getAsBoolean() && running.compareAndSet(false, true))
-                threads.background().execute(this::run);
+            if (!leading.getAsBoolean()) threads.failures().clear(name);
+            else if (running.compareAndSet(false, true)) threads.background().execute(this::run);
         }
 
         private void run() {
             try {
                 work.run();
+                threads.failures().clear(name);
                 loggedFailure = "";
             } catch (RuntimeException e) {
                 // The next leader takes over.
                 if (!leading.getAsBoolean()) return;
+                threads.failures().record(name, e);
                 failed.incrementAndGet();
                 if (!loggedFailure.equals(e.toString())) log(e);
                 loggedFailure = e.toString();

@@ -29,6 +29,7 @@ import dev.attune.services.auth.BrowserSessions;
 import dev.attune.services.auth.LoginService;
 import dev.attune.services.auth.PasswordHasher;
 import dev.attune.services.auth.PeopleService;
+import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenRateLimiter;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.TrustService;
@@ -53,6 +54,7 @@ final class AccessWiring {
     private final NodeOptions options;
     private final Clock clock;
     private final TokenRateLimiter limiter = new TokenRateLimiter(System::nanoTime);
+    private final RefusedTokens refused = new RefusedTokens();
     private final TokenService tokens;
     private volatile Optional<IdentityProvider> provider = Optional.empty();
     private volatile Optional<LdapDirectory> directory = Optional.empty();
@@ -62,7 +64,7 @@ final class AccessWiring {
         this.core = core;
         this.options = options;
         this.clock = clock;
-        this.tokens = new TokenService(core.keyspace(), clock, limiter);
+        this.tokens = new TokenService(core.keyspace(), clock, limiter, refused);
         core.threads()
                 .timer()
                 .scheduleWithFixedDelay(limiter::evictIdle, EVICTION_SECONDS, EVICTION_SECONDS, TimeUnit.SECONDS);
@@ -70,6 +72,10 @@ final class AccessWiring {
 
     TokenService tokens() {
         return tokens;
+    }
+
+    RefusedTokens refused() {
+        return refused;
     }
 
     TokenRateLimiter limiter() {
@@ -141,7 +147,9 @@ final class AccessWiring {
         PasswordLogins passwords = new PasswordLogins(users, logins, () -> directory, System::nanoTime);
         new LoginRoutes(logins, passwords, () -> provider).mount(table);
         LoginRecheck recheck = new LoginRecheck(
-                logins, () -> directory.filter(ldap -> core.status().isLeader()));
+                logins,
+                () -> directory.filter(ldap -> core.status().isLeader()),
+                core.threads().failures());
         core.threads().timer().scheduleWithFixedDelay(recheck::start, 1, 1, TimeUnit.MINUTES);
         mountTrust(table, new TrustService(store, audit, new IssuerKeyFetcher(() -> kubernetes)::fetch));
         return signing;
@@ -151,6 +159,12 @@ final class AccessWiring {
         new TrustRoutes(trust).mount(table);
         IssuerKeyRefresher refresher = new IssuerKeyRefresher(trust);
         tokens.acceptIdentityTokens(new WorkloadAuthenticator(trust, refresher, tokens, clock)::authenticate);
-        core.threads().timer().scheduleWithFixedDelay(refresher::refreshAll, 1, KEY_REFRESH_MINUTES, TimeUnit.MINUTES);
+        core.threads()
+                .timer()
+                .scheduleWithFixedDelay(
+                        () -> refresher.refreshAll(core.threads().failures()),
+                        1,
+                        KEY_REFRESH_MINUTES,
+                        TimeUnit.MINUTES);
     }
 }

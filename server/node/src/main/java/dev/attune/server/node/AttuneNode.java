@@ -129,6 +129,7 @@ public final class AttuneNode implements AutoCloseable {
     private final ManualRoutes manual = new ManualRoutes();
     private final AccessWiring access;
     private final InstanceWiring instanceWiring;
+    private final ProblemWiring problems;
     private final RestoredClusterClients restoredClients;
     private final DescriptorLimit connections;
     private final Vertx vertx;
@@ -185,6 +186,7 @@ public final class AttuneNode implements AutoCloseable {
                 transport,
                 addresses,
                 new Instances(options.id().value(), clock, core.host().memory()));
+        problems = new ProblemWiring(core, transport, instanceWiring.directory().local(), access.refused(), clock);
         restoredClients = new RestoredClusterClients(core.host()::read, System::nanoTime);
         LiveStreams streams = access.createStreams();
         startClientGate(streams);
@@ -231,6 +233,8 @@ public final class AttuneNode implements AutoCloseable {
 
     private void startBackgroundWork() {
         renewal.start(core.threads());
+        problems.local()
+                .add("certificates", now -> renewal.listProblems(options.id().value()));
         core.threads().timer().scheduleWithFixedDelay(secretKeys::reload, 1, 1, TimeUnit.SECONDS);
         core.threads().timer().scheduleWithFixedDelay(formatMarker::update, 0, 1, TimeUnit.SECONDS);
         core.setUpkeepSource(this::upkeep);
@@ -338,6 +342,8 @@ public final class AttuneNode implements AutoCloseable {
         Autopilot.Engine tuning = autopilot.createEngine(rollouts);
         ChangeService changes = services.mount(table, leader, directory, rollouts, tuning);
         rollouts.mount(table);
+        problems.shared().add("rollouts", rollouts.createProblemSource());
+        problems.mount(table, leader);
         tuning.start(table, leader::every);
         leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);
         requests.addWorkers(
@@ -354,7 +360,12 @@ public final class AttuneNode implements AutoCloseable {
                         instances,
                         connections,
                         NotificationWiring.mount(table, core, secrets, clock),
-                        List.of(tuning::writeMetrics, leader::writeTo, votes::writeTo, frames::writeTo))
+                        List.of(
+                                tuning::writeMetrics,
+                                leader::writeTo,
+                                votes::writeTo,
+                                frames::writeTo,
+                                problems.monitor()::writeTo))
                 .mount(table);
         SubscriptionService subscriptions =
                 ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader(), clock);

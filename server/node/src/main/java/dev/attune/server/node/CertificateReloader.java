@@ -1,8 +1,11 @@
 package dev.attune.server.node;
 
+import dev.attune.api.health.Finding;
 import dev.attune.server.datadir.FailureMessages;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.server.state.NodeThreads;
+import dev.attune.services.problems.OpenProblem;
+import dev.attune.services.problems.ProblemScope;
 import dev.attune.transport.CertificateFiles;
 import dev.attune.transport.NettyPeerTransport;
 import java.io.IOException;
@@ -24,6 +27,8 @@ final class CertificateReloader {
     private final List<Watched> all = new ArrayList<>();
     // The expiry times of the certificates in use, which may differ from those in the files.
     private final Map<String, Instant> expiryTimes = new ConcurrentHashMap<>();
+
+    private final Map<String, String> refusals = new ConcurrentHashMap<>();
 
     /** Activates the current files. */
     interface Use {
@@ -58,6 +63,20 @@ final class CertificateReloader {
                 .orElse(0);
     }
 
+    /** Returns the replaced files that could not be used. */
+    List<OpenProblem> listProblems(String node) {
+        return refusals.entrySet().stream()
+                .map(
+                        each -> new OpenProblem(
+                                ProblemScope.CLUSTER,
+                                Finding.problem(
+                                        "certificate-refused",
+                                        node + " " + each.getKey(),
+                                        node + " cannot use the new files of " + each.getKey() + ": " + each.getValue(),
+                                        "Repair them before you restart the node. Until then, it uses the former certificate.")))
+                .toList();
+    }
+
     /** Starts checking the files periodically. */
     void start(NodeThreads threads) {
         if (all.isEmpty()) return;
@@ -73,9 +92,11 @@ final class CertificateReloader {
                 Instant end = each.files.end();
                 each.use.take();
                 expiryTimes.put(each.what, end);
+                refusals.remove(each.what);
                 LOG.info("event=certificate-renewed option={} file={}", each.what, each.certificate);
             } catch (IOException | RuntimeException e) {
                 // The previous certificate stays in use: a bad new one must not stop the node.
+                refusals.put(each.what, FailureMessages.text(e));
                 LOG.warn(
                         "event=certificate-refused option={} reason=\"{}\" next=\"the former one stays in use\"",
                         each.what,

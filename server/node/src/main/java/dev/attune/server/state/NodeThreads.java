@@ -2,6 +2,7 @@ package dev.attune.server.state;
 
 import dev.attune.http.WorkerPool;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.problems.TaskFailures;
 import io.vertx.core.Context;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -24,8 +25,10 @@ public final class NodeThreads implements AutoCloseable {
     private final ScheduledExecutorService watchdog;
     private final WorkerPool requests;
     private final WorkerPool background;
+    private final TaskFailures failures;
 
     public NodeThreads(String node) {
+        failures = new TaskFailures(node);
         timer = new ScheduledThreadPoolExecutor(1, factory("attune-timer-" + node));
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
@@ -67,6 +70,11 @@ public final class NodeThreads implements AutoCloseable {
     /** Returns the threads for the node's own blocking tasks, which must not wait behind requests. */
     public Executor background() {
         return background;
+    }
+
+    /** Returns where periodic tasks report their results, for the list of problems. */
+    public TaskFailures failures() {
+        return failures;
     }
 
     /** Returns whether small requests wait for the calling thread, so that it must not do large work. */

@@ -18,6 +18,7 @@ import dev.attune.services.auth.LoginSource;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.problems.TaskFailures;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.List;
@@ -43,7 +44,7 @@ final class LdapDirectoryTest {
     private final TokenService tokens = new TokenService(store, Clock.systemUTC());
     private final LoginService logins =
             new LoginService(new KeyspaceClient(store), new Audit(Clock.systemUTC()), Clock.systemUTC());
-    private final LoginRecheck recheck = new LoginRecheck(logins, Optional::empty);
+    private final LoginRecheck recheck = new LoginRecheck(logins, Optional::empty, new TaskFailures("n1"));
     private final LdapDirectory directory = createDirectory(true);
 
     LdapDirectoryTest() throws LDAPException {}

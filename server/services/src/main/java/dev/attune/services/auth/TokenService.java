@@ -67,15 +67,17 @@ public final class TokenService implements Authorizer {
     private final GrantInterner<Grant> fileGrants = new GrantInterner<>();
     private final GrantInterner<KeyGrant> keyGrants = new GrantInterner<>();
     private final TokenRateLimiter limiter;
+    private final RefusedTokens refused;
     private volatile Function<String, CompletableFuture<Principal>> identityTokens = token -> unknown();
 
     /** Creates a service without a rate limit. */
     public TokenService(Keyspace keyspace, Clock clock) {
-        this(keyspace, clock, new TokenRateLimiter(System::nanoTime));
+        this(keyspace, clock, new TokenRateLimiter(System::nanoTime), new RefusedTokens());
     }
 
     /** @param limiter counts each successful authentication as one request */
-    public TokenService(Keyspace keyspace, Clock clock, TokenRateLimiter limiter) {
+    public TokenService(Keyspace keyspace, Clock clock, TokenRateLimiter limiter, RefusedTokens refused) {
+        this.refused = refused;
         this.limiter = limiter;
         this.keyspace = keyspace;
         this.clock = clock;
@@ -103,6 +105,10 @@ public final class TokenService implements Authorizer {
             if (c > 'z' || !(Character.isLetterOrDigit(c) || c == '_' || c == '-')) return false;
         }
         return true;
+    }
+
+    static boolean isId(String text) {
+        return ID.matcher(text).matches();
     }
 
     /** Creates the record of a token that was generated elsewhere, to bootstrap a cluster. */
@@ -165,7 +171,10 @@ public final class TokenService implements Authorizer {
                         ? CompletableFuture.completedFuture(here)
                         : find(token, ReadLevel.LINEARIZABLE))
                 .thenCompose(found -> found.map(each -> principal(each.record(), each.revision()))
-                        .orElseGet(TokenService::unknown));
+                        .orElseGet(() -> {
+                            refused.recordUnknown(TokenRecord.idOfKey(token.start()), clock.millis());
+                            return unknown();
+                        }));
     }
 
     /**
@@ -272,7 +281,7 @@ public final class TokenService implements Authorizer {
 
     /** @param losesAdmin whether the token is no administrator token afterwards, so that another one must remain */
     private Target findTarget(String id, boolean losesAdmin) {
-        if (!ID.matcher(id).matches())
+        if (!isId(id))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "id: not a token id (expected: 16 of 0-9 and a-f)");
         KeyValue stored = reads.range(KeyRange.prefix(TokenRecord.keyOfHash(id)), ReadLevel.LINEARIZABLE).stream()
                 .findFirst()
@@ -385,13 +394,15 @@ public final class TokenService implements Authorizer {
         if (record.isOfLogin() && record.isExpired(clock.millis()))
             return CompletableFuture.failedFuture(
                     new AttuneException(ErrorCode.UNAUTHENTICATED, "Your login has ended. Log in again: attune login"));
-        if (record.isExpired(clock.millis()))
+        if (record.isExpired(clock.millis())) {
+            refused.recordExpired(record, clock.millis());
             return CompletableFuture.failedFuture(new AttuneException(
                     ErrorCode.UNAUTHENTICATED,
                     "This token expired at " + Instant.ofEpochMilli(record.expiresMillis())
                             + ". An administrator can create one that does not expire: attune token create NAME --role ROLE --to FILE."
                             + " If no administrator token is valid, restart a node, which then writes one to its data directory,"
                             + " or run this on the host of a node: attune token recover --data-dir DIR"));
+        }
         limiter.admit(record.id());
         if (record.scope().equals(Scope.NONE))
             return CompletableFuture.completedFuture(new Principal(

@@ -11,6 +11,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.session.ClientFrame;
+import dev.attune.services.auth.TokenUse;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The instances that are connected to this node, with their status. {@link InstanceDirectory} queries all nodes. Thread-safe. */
@@ -33,6 +36,8 @@ public final class Instances implements InstanceRegistry {
     private static final int STATES_MAX = 1_000;
     private static final int READ_KEYS_MAX = 2_000;
     private static final int READ_KEY_LENGTH_MAX = 128;
+
+    private static final int DEPARTURES_MAX = 1_000;
 
     private final String node;
     private final Clock clock;
@@ -45,6 +50,7 @@ public final class Instances implements InstanceRegistry {
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     // Guarded by this. The key is the prefix of the application's scope.
     private final NavigableMap<String, Application> applications = new TreeMap<>();
+    private final Set<TokenUse> departed = new HashSet<>();
     private long lastConnection;
     private int connected;
 
@@ -122,15 +128,18 @@ public final class Instances implements InstanceRegistry {
                 votes,
                 Map.of(),
                 follower);
-        Live live = register(new InstanceScope(spec.environment(), spec.application()), record);
+        Live live = register(
+                new InstanceScope(spec.environment(), spec.application()),
+                record,
+                new TokenUse(spec.environment(), spec.application(), caller.tokenId(), caller.name()));
         live.publish(Change.JOINED);
         return live;
     }
 
-    private synchronized Live register(InstanceScope scope, InstanceRecord record) {
+    private synchronized Live register(InstanceScope scope, InstanceRecord record, TokenUse use) {
         Application application =
                 applications.computeIfAbsent(scope.toPrefix(), absent -> new Application(scope, new TreeMap<>()));
-        Live live = new Live(application, ++lastConnection, record);
+        Live live = new Live(application, ++lastConnection, record, use);
         application.connections.put(live.connection, live);
         connected++;
         return live;
@@ -140,6 +149,30 @@ public final class Instances implements InstanceRegistry {
         live.application.connections.remove(live.connection);
         if (live.application.connections.isEmpty()) applications.remove(live.application.scope.toPrefix());
         connected--;
+        if (departed.size() < DEPARTURES_MAX) departed.add(live.use);
+    }
+
+    /** Returns the tokens of the connected instances. */
+    public Set<TokenUse> listTokenUses() {
+        return listAll().stream().map(each -> each.use).collect(Collectors.toSet());
+    }
+
+    /** Passes on the tokens of the instances that have left since the last call. If the consumer fails, the next call repeats the rest. */
+    public void drainDepartures(Consumer<TokenUse> consumer) {
+        List<TokenUse> all;
+        synchronized (this) {
+            all = List.copyOf(departed);
+        }
+        for (TokenUse each : all) {
+            consumer.accept(each);
+            synchronized (this) {
+                departed.remove(each);
+            }
+        }
+    }
+
+    List<InstanceRecord> listRecords() {
+        return listAll().stream().map(each -> each.record).toList();
     }
 
     /** Returns the number of instances on this node. */
@@ -205,10 +238,12 @@ public final class Instances implements InstanceRegistry {
     private final class Live implements Entry {
         private final Application application;
         private final long connection;
+        private final TokenUse use;
         private volatile InstanceRecord record;
         private boolean gone;
 
-        Live(Application application, long connection, InstanceRecord record) {
+        Live(Application application, long connection, InstanceRecord record, TokenUse use) {
+            this.use = use;
             this.application = application;
             this.connection = connection;
             this.record = record;

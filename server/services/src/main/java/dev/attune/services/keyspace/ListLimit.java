@@ -29,6 +29,7 @@ public final class ListLimit {
 
     private static final List<Kind> KINDS = List.of(
             new Kind("tokens", "token/", 1, WRITABLE_PERCENT),
+            new Kind("records of refused applications", "token-cut-off/", 1, METRIC_PERCENT),
             new Kind("users", "user/", 1, WRITABLE_PERCENT),
             new Kind("trust rules", "trust/", 1, WRITABLE_PERCENT),
             new Kind("groups", "group/", 1, WRITABLE_PERCENT),

@@ -17,6 +17,7 @@ import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.ClusterFeature;
@@ -249,6 +250,12 @@ public final class RolloutNode implements Voters {
     CompletableFuture<List<Rollout>> active() {
         return CompletableFuture.supplyAsync(
                 () -> rollouts.all().values().stream().map(Rollout::copy).toList(), lane);
+    }
+
+    /** Returns the records of the rollouts that have not ended, without copying their targets. */
+    CompletableFuture<List<RolloutRecord>> listRecords() {
+        return CompletableFuture.supplyAsync(
+                () -> rollouts.all().values().stream().map(Rollout::record).toList(), lane);
     }
 
     private void tick() {

@@ -3,12 +3,15 @@ package dev.attune.services.rollouts;
 import dev.attune.http.RouteTable;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileService;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.problems.ProblemSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Wires a node's rollout components. */
 public final class RolloutParts {
@@ -61,6 +64,10 @@ public final class RolloutParts {
     /** Returns the rollout operations with permission checks, for API callers. */
     public RolloutService rollouts() {
         return rollouts;
+    }
+
+    public ProblemSource createProblemSource() {
+        return new PausedRollouts(() -> Futures.await(node.listRecords().orTimeout(3, TimeUnit.SECONDS)));
     }
 
     public RolloutMetrics meters() {

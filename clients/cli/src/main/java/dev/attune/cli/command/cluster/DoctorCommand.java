@@ -7,54 +7,102 @@ import dev.attune.api.access.TokenList;
 import dev.attune.api.cluster.LevelInfo;
 import dev.attune.api.cluster.MemberList;
 import dev.attune.api.cluster.MemberReport;
+import dev.attune.api.health.Diagnosis;
+import dev.attune.api.health.Finding;
+import dev.attune.api.health.ProblemList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
-import dev.attune.cli.doctor.Diagnosis;
-import dev.attune.cli.doctor.Finding;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
-/** Shows the {@link Diagnosis} of the cluster. */
+/** Shows the server's list of problems. */
 @Command(
         description = {
-            "Diagnose cluster problems and suggest fixes.",
-            "Checks the leader, members, disks, certificates, clocks, Attune versions and backups. If you are"
-                    + " an administrator, it also checks tokens. Exits with code 1 if it finds a problem. If the command only gives advice, it exits with code 0."
+            "Diagnose problems and suggest fixes.",
+            "Checks the nodes, backups, tokens, refused clients, channels, rollouts and background tasks. Exits with code 1 if it finds a problem. If the command only gives advice, it exits with code 0."
         })
 final class DoctorCommand extends BaseCommand {
     @Override
     public Integer call() {
         ApiClient client = context.client();
+        List<ProblemList.Entry> findings = readProblems(client).orElseGet(() -> diagnoseMembers(client));
+        boolean healthy = findings.stream().noneMatch(ProblemList.Entry::failsDoctor);
+        ObjectNode json = CliJson.object().put("healthy", healthy);
+        ArrayNode listed = json.putArray("findings");
+        for (ProblemList.Entry each : findings)
+            listed.addObject()
+                    .put("severity", each.failsDoctor() ? "problem" : "advice")
+                    .put("code", each.code())
+                    .put("what", each.what())
+                    .put("next", each.next())
+                    .put("subject", each.subject())
+                    .put("since", each.since());
+        context.answer(
+                json,
+                () -> (healthy ? "The cluster is healthy.\n" : "")
+                        + (findings.isEmpty() ? "" : context.show(toTable(findings))));
+        if (findings.stream().anyMatch(DoctorCommand::isWarning))
+            context.terminal().say("warning: some problems do not affect the result below compatibility level 6.");
+        return healthy ? 0 : 1;
+    }
+
+    private static boolean isWarning(ProblemList.Entry finding) {
+        return !finding.failsDoctor() && finding.severity().equals(Finding.Severity.PROBLEM.word());
+    }
+
+    /** Adjacent findings share their remedy. */
+    private static Table toTable(List<ProblemList.Entry> findings) {
+        Table table = Table.of("KIND", "FINDING");
+        for (int i = 0; i < findings.size(); i++) {
+            ProblemList.Entry each = findings.get(i);
+            table.row(isWarning(each) ? "warning" : each.severity(), each.what());
+            if (each.since() != null && each.severity().equals(Finding.Severity.PROBLEM.word()))
+                table.row(
+                        "  since",
+                        Instant.parse(each.since())
+                                .truncatedTo(ChronoUnit.SECONDS)
+                                .toString());
+            if (i + 1 == findings.size() || !findings.get(i + 1).next().equals(each.next()))
+                table.row("  to do", each.next());
+        }
+        return table;
+    }
+
+    /** Returns nothing if the node's version has no list, or if the caller's part of it says nothing about the nodes. */
+    private static Optional<List<ProblemList.Entry>> readProblems(ApiClient client) {
+        try {
+            return Optional.of(client.get(ApiPath.of("problems").query("fresh", "true"), ProblemList.class)
+                            .body())
+                    .filter(ProblemList::includesNodes)
+                    .map(ProblemList::problems);
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.NOT_FOUND) throw e;
+            return Optional.empty();
+        }
+    }
+
+    private List<ProblemList.Entry> diagnoseMembers(ApiClient client) {
         List<MemberReport> members = client.get(ApiPath.of("cluster", "members"), MemberList.class)
                 .body()
                 .members();
-        List<Finding> findings = new ArrayList<>(Diagnosis.of(members, tokens(client, members), Instant.now()));
+        List<TokenInfo> tokens = tokens(client, members);
+        List<Finding> findings = new ArrayList<>(Diagnosis.of(members, tokens, Instant.now()));
         findLevel(client).flatMap(Diagnosis::checkLevel).ifPresent(findings::add);
-        boolean healthy = findings.stream().noneMatch(each -> each.severity() == Finding.Severity.PROBLEM);
-        ObjectNode json = CliJson.object().put("healthy", healthy);
-        ArrayNode listed = json.putArray("findings");
-        Table table = Table.of("KIND", "FINDING");
-        for (Finding each : findings) {
-            String severity = each.severity().name().toLowerCase(Locale.ROOT);
-            listed.addObject()
-                    .put("severity", severity)
-                    .put("code", each.code())
-                    .put("what", each.what())
-                    .put("next", each.next());
-            table.row(severity, each.what()).row("  to do", each.next());
-        }
-        context.answer(
-                json,
-                () -> (healthy ? "The cluster is healthy.\n" : "") + (findings.isEmpty() ? "" : context.show(table)));
-        return healthy ? 0 : 1;
+        context.terminal()
+                .say("This node runs an earlier version, so only the nodes" + (tokens.isEmpty() ? "" : " and tokens")
+                        + " were checked.");
+        return findings.stream()
+                .map(each -> ProblemList.Entry.of(each, null, true))
+                .toList();
     }
 
     /** Earlier versions have no level. */

@@ -142,8 +142,8 @@ public final class NotifyCommands {
                 paramLabel = "EVENT",
                 split = ",",
                 description =
-                        "release, canary, approval-waiting, change-approved, change-rejected, emergency-release, rules-relaxed, schedule-failed, rollout-ended, release-rejected, start-failed, instances-died or"
-                                + " tuning-alert; '' for the default.")
+                        "release, canary, approval-waiting, change-approved, change-rejected, emergency-release, rules-relaxed, schedule-failed, rollout-ended, release-rejected, start-failed, instances-died,"
+                                + " tuning-alert or problem; '' for the default.")
         @Nullable List<String> events;
 
         @Option(

@@ -42,16 +42,17 @@ public record Channel(
         applications = PackedStrings.copyOf(applications);
     }
 
-    /** Returns whether the channel subscribes to the notification. */
+    /** Returns whether the channel subscribes to the notification. One without an environment is about the whole cluster. */
     public boolean accepts(Notification notification) {
-        return environment.equals(notification.environment())
+        return (notification.environment().isEmpty() || environment.equals(notification.environment()))
                 && events.contains(notification.type())
                 && (applications.isEmpty() || !Collections.disjoint(applications, notification.applications()));
     }
 
     /** Returns the notification as this channel sends it. */
     public Notification adapt(Notification notification) {
-        return (consoleUrl == null ? notification : notification.withLink(consoleUrl)).limitApplications(applications);
+        Notification own = notification.withEnvironment(environment);
+        return (consoleUrl == null ? own : own.withLink(consoleUrl)).limitApplications(applications);
     }
 
     /** Returns the decrypted URL and key. Fails with {@code FAILED_PRECONDITION} when this node lacks the encryption key. */

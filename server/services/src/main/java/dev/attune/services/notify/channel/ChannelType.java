@@ -52,7 +52,9 @@ public enum ChannelType {
     public List<String> defaultEvents() {
         return this == SPRING_CLOUD_BUS
                 ? List.of(EventType.RELEASE.word(), EventType.CANARY.word())
-                : EventType.words();
+                : EventType.words().stream()
+                        .filter(each -> !each.equals(EventType.PROBLEM.word()))
+                        .toList();
     }
 
     /** Parses a name of the API. Fails with {@code INVALID_ARGUMENT}. */

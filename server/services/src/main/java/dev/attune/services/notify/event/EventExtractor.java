@@ -1,5 +1,6 @@
 package dev.attune.services.notify.event;
 
+import dev.attune.api.health.Finding;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
@@ -22,6 +23,8 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.services.notify.event.Notification.ReleasedFile;
+import dev.attune.services.problems.DatedProblem;
+import dev.attune.services.problems.OpenProblem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +44,7 @@ public final class EventExtractor {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventExtractor.class);
     private static final Pattern SOURCE = Pattern.compile(
-            "\\x00(?:change/|instance/|launch-(?:failure|crash)/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|rollout/).*");
+            "\\x00(?:change/|instance/|launch-(?:failure|crash)/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|problem/|rollout/).*");
     private static final int NAMES_SHOWN = 5;
     private static final long CRASH_LOOP_MILLIS = 3_600_000;
 
@@ -89,6 +92,7 @@ public final class EventExtractor {
                 readStartFailure(
                         StartFailure.decode(put.value()), previous.map(each -> StartFailure.decode(each.value())));
             case "launch-crash" -> addCrash(CrashReport.decode(put.value()));
+            case "problem" -> addProblem(DatedProblem.decode(put).problem());
             case "rollout" -> readRollout(put, previous);
             default -> {
                 if (path[1].equals("emergency")) addEmergency(Records.read(put.value(), EmergencyRelease.class));
@@ -275,6 +279,16 @@ public final class EventExtractor {
         Scope scope = new Scope(rules.environment(), List.of(), List.of());
         found.add(new Occurrence.Plain(
                 create(EventType.RULES_RELAXED, scope, summary, Map.of("author", rules.author()))));
+    }
+
+    /** Every environment gets the problems of the cluster, but without details, which its administrators may not be allowed to read. */
+    private void addProblem(OpenProblem problem) {
+        Finding finding = problem.finding();
+        Scope scope = new Scope(problem.scope().environment(), problem.scope().applications(), List.of());
+        boolean ofCluster = scope.environment.isEmpty();
+        String summary = ofCluster ? "The Attune cluster has a problem: " + finding.code() : finding.what();
+        found.add(new Occurrence.Plain(create(EventType.PROBLEM, scope, summary, Map.of("code", finding.code()))
+                .withMessage(ofCluster ? "For details, run: attune cluster doctor" : finding.next())));
     }
 
     private record Scope(String environment, List<String> applications, List<ReleasedFile> files) {}

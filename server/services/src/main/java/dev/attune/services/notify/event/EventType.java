@@ -31,7 +31,9 @@ public enum EventType {
     /** Most instances of an application died soon after a release. */
     INSTANCES_DIED,
     /** A policy raised a {@link TuningAlert}. */
-    TUNING_ALERT;
+    TUNING_ALERT,
+    /** A problem has lasted for two minutes. A channel gets this event only if it names it. */
+    PROBLEM;
 
     /** Returns the name in the API. */
     public String word() {

@@ -92,7 +92,7 @@ public record Notification(
                 applications,
                 files,
                 labels,
-                consoleUrl + "envs/" + environment + findPage());
+                type.equals(EventType.PROBLEM.word()) ? consoleUrl : consoleUrl + "envs/" + environment + findPage());
     }
 
     private String findPage() {
@@ -106,6 +106,11 @@ public record Notification(
     /** Returns a notification that is about no application. */
     public static Notification of(String id, String type, String environment, Instant time, String summary) {
         return new Notification(id, type, environment, time.toString(), summary, "", List.of(), List.of(), Map.of());
+    }
+
+    /** Returns a copy for the channels of an environment. */
+    public Notification withEnvironment(String name) {
+        return new Notification(id, type, name, time, summary, message, applications, files, labels, link);
     }
 
     /** Returns a copy with another message. */

@@ -1,4 +1,4 @@
-package dev.attune.cli.doctor;
+package dev.attune.api.health;
 
 import static dev.attune.api.ApiValues.orEmpty;
 import static java.util.Objects.requireNonNullElse;
@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.attune.api.access.TokenInfo;
 import dev.attune.api.cluster.LevelInfo;
 import dev.attune.api.cluster.MemberReport;
-import dev.attune.cli.doctor.Finding.Severity;
+import dev.attune.api.health.Finding.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -61,12 +61,18 @@ public final class Diagnosis {
                 .toList();
     }
 
+    /** Returns whether only administrators may see a finding, because it is about tokens. */
+    public static boolean isAboutTokens(Finding finding) {
+        return finding.code().equals("token-expires") || finding.code().equals("last-admin-token-expires");
+    }
+
     /** Returns advice if a higher compatibility level is available. */
     public static Optional<Finding> checkLevel(LevelInfo level) {
         if (level.level() >= level.newest()) return Optional.empty();
         return Optional.of(new Finding(
                 Severity.ADVICE,
                 "level-available",
+                "",
                 "The cluster uses the defaults of compatibility level " + level.level() + ". Level " + level.newest()
                         + " is available.",
                 "See what it changes: attune cluster level"));
@@ -79,16 +85,19 @@ public final class Diagnosis {
         if (members.isEmpty())
             problem(
                     "not-a-member",
+                    "",
                     "This node has not joined a cluster yet.",
                     "Its log says what it waits for. Ask another node by --endpoints.");
         else if (!answering.isEmpty() && answering.stream().allMatch(Diagnosis::isReplica))
             problem(
                     "replica-cut-off",
+                    "",
                     "This read replica reaches no voter, and serves the data that it has.",
                     "Check the network between the regions, and run the doctor on a voter with --endpoints.");
         else if (!hasLeader())
             problem(
                     "no-leader",
+                    "",
                     "There is no leader, so nothing can be changed. " + up + " of " + voters.size()
                             + " voters respond.",
                     "First save this node's data: attune cluster snapshot save FILE --stale. Then start the missing nodes, or"
@@ -97,6 +106,7 @@ public final class Diagnosis {
         else if (voters.size() < 3)
             advice(
                     "few-voters",
+                    "",
                     "The loss of one node stops this cluster.",
                     "Run three: attune server --id NEW --join HOST:PORT, then attune cluster make-voter NEW");
     }
@@ -118,6 +128,7 @@ public final class Diagnosis {
         if (!answering.contains(member)) {
             problem(
                     "member-silent",
+                    id,
                     id + " does not answer at " + orEmpty(member.info().peerAddress()) + ".",
                     "Start it, or look at its log and the network."
                             // Replacing a member needs a majority.
@@ -133,6 +144,7 @@ public final class Diagnosis {
         if (Objects.equals(member.info().drained(), true))
             advice(
                     "member-drained",
+                    id,
                     id
                             + (notReady.isEmpty()
                                     ? " is drained, but serves clients until another node can."
@@ -142,43 +154,50 @@ public final class Diagnosis {
         else if (!notReady.isEmpty() && !alreadyReported)
             problem(
                     "member-not-ready",
+                    id,
                     id + (isReplica(member) ? " is not current: " : " does not serve: ") + notReady,
                     "Look at its log.");
         long behind = requireNonNullElse(member.replica().behind(), 0L);
         if (behind > BEHIND_MAX)
             problem(
                     "member-behind",
+                    id,
                     id + " is " + behind + " changes behind.",
                     "If that does not shrink, look at its disk and its network.");
         else if (isLearner(member) && !isReplica(member))
-            advice("learner", id + " has caught up and does not vote.", "attune cluster make-voter " + id);
+            advice("learner", id, id + " has caught up and does not vote.", "attune cluster make-voter " + id);
         long free = requireNonNullElse(member.replica().diskFreeBytes(), 0L);
         if (Objects.equals(member.replica().diskFull(), true))
             problem(
                     "disk-full",
+                    id,
                     id + " refuses writes, because its disk has only " + (free >> 20) + " MB left.",
                     "Give it more space, or free some: attune cluster compact");
         else if (free < requireNonNullElse(member.replica().diskBytes(), 0L) / 10)
             findings.add(new Finding(
                     free < 1L << 30 ? Severity.PROBLEM : Severity.ADVICE,
                     "disk-low",
+                    id,
                     "The disk of " + id + " has " + (free >> 20) + " MB left.",
                     "Give it more space, or free some: attune cluster compact"));
         parseTime(member.upkeep().certificateExpires())
                 .ifPresent(end -> expiry(
                         "certificate-expires",
+                        id,
                         "A certificate of " + id,
                         end,
                         "Replace its files; the node takes them up without a restart."));
         if (member.upkeep().missingSecretKeys() != null)
             problem(
                     "secret-key-missing",
+                    id,
                     id + " cannot decrypt released secrets, because it lacks these encryption keys: "
                             + String.join(", ", member.upkeep().missingSecretKeys()) + ".",
                     "Add them to the file secret-keys in its data directory. Backups do not contain that file.");
         if (member.upkeep().secretKeyFileProblem() != null)
             problem(
                     "secret-key-file-invalid",
+                    id,
                     id + " cannot read its encryption keys: " + member.upkeep().secretKeyFileProblem(),
                     "Repair the file before you restart the node. Until then, the node uses the keys that it has loaded.");
         if (member.upkeep().backups() != null) backups(id, member.upkeep().backups());
@@ -189,12 +208,12 @@ public final class Diagnosis {
         String next =
                 "Check that the node can reach the leader and write to its --backup-dir, and that there is space.";
         if (backups.problem() != null)
-            problem("backup-failed", id + " cannot save backups: " + backups.problem(), next);
+            problem("backup-failed", id, id + " cannot save backups: " + backups.problem(), next);
         else
             parseTime(backups.newest())
                     .filter(due::isAfter)
                     .ifPresent(newest ->
-                            problem("backup-old", "The newest backup of " + id + " is from " + newest + ".", next));
+                            problem("backup-old", id, "The newest backup of " + id + " is from " + newest + ".", next));
     }
 
     private void checkMemory(MemberReport member) {
@@ -205,6 +224,7 @@ public final class Diagnosis {
                     new Finding(
                             percent >= INDEX_PERCENT_FULL ? Severity.PROBLEM : Severity.ADVICE,
                             "index-full",
+                            id,
                             "The key index of " + id + " is at " + percent
                                     + "% of its limit. At 100%, new keys and releases are refused.",
                             "Raise ATTUNE_HEAP, one node at a time. Or retain fewer releases and audit records, then: attune cluster compact"));
@@ -212,12 +232,14 @@ public final class Diagnosis {
         if (full.remove("signals"))
             advice(
                     "metrics-dropped",
+                    id,
                     id
                             + " dropped application metrics in the last 5 minutes: their memory is full, or over 1,000 applications report.",
                     "Send fewer series, or raise ATTUNE_HEAP. To see what an application sends: attune metrics list");
         if (!full.isEmpty())
             advice(
                     "memory-full",
+                    id,
                     id + " reached its memory limit for " + String.join(", ", full) + " in the last 5 minutes.",
                     "If this continues, raise ATTUNE_HEAP, or send fewer large requests at once.");
     }
@@ -232,6 +254,7 @@ public final class Diagnosis {
         if (instances.getMax() >= UNEVEN_INSTANCES_MIN && instances.getMax() > 1.75 * instances.getAverage())
             advice(
                     "instances-uneven",
+                    "",
                     "One node serves " + instances.getMax() + " of the " + instances.getSum() + " instances.",
                     "attune cluster rebalance");
     }
@@ -242,6 +265,7 @@ public final class Diagnosis {
         if (versions.size() > 1)
             advice(
                     "versions-differ",
+                    "",
                     "The nodes run different releases: " + versions,
                     "Finish the upgrade, one node after another.");
         List<Instant> clocks = answering.stream()
@@ -251,13 +275,14 @@ public final class Diagnosis {
         if (!clocks.isEmpty() && clocks.get(0).plus(CLOCKS_APART_MAX).isBefore(clocks.get(clocks.size() - 1)))
             advice(
                     "clocks-differ",
+                    "",
                     "The clocks differ: "
                             + groupIds(each -> orEmpty(each.upkeep().clock())),
                     "Synchronise them. Tokens and scheduled releases go by them; the safety of the data does not.");
         if (!members.isEmpty()
                 && answering.equals(members)
                 && members.stream().noneMatch(each -> each.upkeep().backups() != null))
-            advice("no-backups", "No node saves backups.", "Start at least one with --backup-dir DIR.");
+            advice("no-backups", "", "No node saves backups.", "Start at least one with --backup-dir DIR.");
     }
 
     /** A member that lacks an encryption key serves no application whose secrets use that key. */
@@ -274,6 +299,7 @@ public final class Diagnosis {
             if (!missing.isEmpty())
                 problem(
                         "secret-keys-differ",
+                        id,
                         id + " lacks encryption keys that other nodes have: " + String.join(", ", missing) + ".",
                         "Add the missing lines to its file secret-keys. No restart is needed. If two keys have the same name, back up both first: secrets may need either.");
         });
@@ -288,6 +314,7 @@ public final class Diagnosis {
         if (hosts > 0)
             problem(
                     "clients-refuse-restore",
+                    "",
                     "Applications on " + hosts + (hosts == 1 ? " host" : " hosts")
                             + " refuse this restored cluster and get no updates.",
                     "Check the restored values, then run: attune cluster accept-restore. Restart the applications that still refuse.");
@@ -301,6 +328,7 @@ public final class Diagnosis {
                 .filter(last -> last.isBefore(now.plus(VERY_SOON)))
                 .ifPresent(last -> advice(
                         "last-admin-token-expires",
+                        "",
                         "No administrator token is valid after " + last.truncatedTo(ChronoUnit.SECONDS) + ".",
                         "Create a permanent one: attune token create NAME --role admin --to FILE"));
     }
@@ -321,17 +349,19 @@ public final class Diagnosis {
                 .filter(end -> end.isAfter(shortLived) && end.isAfter(now))
                 .ifPresent(end -> expiry(
                         "token-expires",
+                        token.id(),
                         "The token " + token.name(),
                         end,
                         "Create another, put it into the files of its users, then: attune token revoke " + token.id()));
     }
 
-    private void expiry(String code, String what, Instant end, String next) {
+    private void expiry(String code, String subject, String what, Instant end, String next) {
         if (end.isAfter(now.plus(SOON))) return;
         Severity severity = end.isAfter(now.plus(VERY_SOON)) ? Severity.ADVICE : Severity.PROBLEM;
         findings.add(new Finding(
                 severity,
                 code,
+                subject,
                 what + (end.isAfter(now) ? " expires at " : " expired at ") + end.truncatedTo(ChronoUnit.SECONDS) + ".",
                 next));
     }
@@ -340,11 +370,11 @@ public final class Diagnosis {
         return Optional.ofNullable(text).filter(each -> !each.isEmpty()).map(Instant::parse);
     }
 
-    private void problem(String code, String what, String next) {
-        findings.add(new Finding(Severity.PROBLEM, code, what, next));
+    private void problem(String code, String subject, String what, String next) {
+        findings.add(Finding.problem(code, subject, what, next));
     }
 
-    private void advice(String code, String what, String next) {
-        findings.add(new Finding(Severity.ADVICE, code, what, next));
+    private void advice(String code, String subject, String what, String next) {
+        findings.add(Finding.advice(code, subject, what, next));
     }
 }

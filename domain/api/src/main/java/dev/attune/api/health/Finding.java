@@ -1,0 +1,34 @@
+package dev.attune.api.health;
+
+import java.util.Locale;
+
+/**
+ * A problem or a piece of advice for an operator.
+ *
+ * @param code identifies the kind of finding, for scripts
+ * @param subject distinguishes the findings of one code, and stays the same while one lasts; empty for the whole cluster
+ * @param what the description of the problem
+ * @param next the suggested action
+ */
+public record Finding(Severity severity, String code, String subject, String what, String next) {
+    public static Finding problem(String code, String subject, String what, String next) {
+        return new Finding(Severity.PROBLEM, code, subject, what, next);
+    }
+
+    public static Finding advice(String code, String subject, String what, String next) {
+        return new Finding(Severity.ADVICE, code, subject, what, next);
+    }
+
+    /** The urgency of a finding. */
+    public enum Severity {
+        /** Something does not work, or is about to stop. */
+        PROBLEM,
+        /** Everything works for now. */
+        ADVICE;
+
+        /** Returns the name in the API. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

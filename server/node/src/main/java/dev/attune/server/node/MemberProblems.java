@@ -1,0 +1,132 @@
+package dev.attune.server.node;
+
+import dev.attune.api.ApiValues;
+import dev.attune.api.access.TokenInfo;
+import dev.attune.api.cluster.LevelInfo;
+import dev.attune.api.health.Diagnosis;
+import dev.attune.api.health.Finding;
+import dev.attune.config.record.Records;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.consensus.MemberId;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.server.api.ClusterJson;
+import dev.attune.services.auth.TokenRecord;
+import dev.attune.services.cluster.ClusterStatus;
+import dev.attune.services.cluster.MemberHealth;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.problems.OpenProblem;
+import dev.attune.services.problems.ProblemScope;
+import dev.attune.services.problems.ProblemSource;
+import dev.attune.services.problems.ProblemSources;
+import dev.attune.transport.PeerTransport;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+/** Diagnoses the members, and gathers the problems that only one of them knows. Blocks until each has responded or timed out. */
+final class MemberProblems implements ProblemSource {
+    private static final int SERVICE = 40;
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    private final NodeCore core;
+    private final PeerTransport transport;
+    private final ProblemSource local;
+
+    record LocalProblems(List<OpenProblem> problems) {}
+
+    MemberProblems(NodeCore core, PeerTransport transport, ProblemSource local, Clock clock) {
+        this.core = core;
+        this.transport = transport;
+        this.local = local;
+        // On a stalled disk, the calls of the other nodes must not occupy one thread after another.
+        Semaphore calls = new Semaphore(8);
+        transport.serve(
+                SERVICE,
+                (from, message) -> calls.tryAcquire()
+                        ? CompletableFuture.supplyAsync(
+                                        () -> Records.write(new LocalProblems(local.find(clock.millis())))
+                                                .unsafeArray(),
+                                        core.threads().background())
+                                .whenComplete((done, failure) -> calls.release())
+                        : CompletableFuture.failedFuture(
+                                new AttuneException(ErrorCode.OVERLOADED, "This node is busy.")));
+    }
+
+    @Override
+    public List<OpenProblem> find(long nowMillis) {
+        ClusterStatus status = core.cluster().status();
+        Set<MemberId> others = new TreeSet<>(status.log().membership().keepers());
+        others.addAll(status.log().membership().learners());
+        others.remove(status.log().self());
+        Map<MemberId, CompletableFuture<Optional<LocalProblems>>> calls = new TreeMap<>();
+        others.forEach(each -> calls.put(each, query(each)));
+        Map<MemberId, MemberHealth> health = Futures.await(core.cluster().health());
+
+        List<OpenProblem> found = new ArrayList<>();
+        for (Finding each : Diagnosis.of(
+                ClusterJson.toMembers(status, health).members(), readTokens(), Instant.ofEpochMilli(nowMillis)))
+            found.add(new OpenProblem(
+                    Diagnosis.isAboutTokens(each) ? ProblemScope.ADMINISTRATORS : ProblemScope.CLUSTER, each, true));
+        Diagnosis.checkLevel(new LevelInfo(
+                        core.keyspace().compatibilityLevel().number(), CompatibilityLevel.NEWEST.number()))
+                .ifPresent(each -> found.add(new OpenProblem(ProblemScope.CLUSTER, each)));
+        found.addAll(local.find(nowMillis));
+        // An unresponsive member is a problem already.
+        calls.keySet().retainAll(health.keySet());
+        calls.forEach((member, call) -> found.addAll(
+                Futures.await(call).map(LocalProblems::problems).orElseGet(() -> List.of(describeGap(member)))));
+        return found;
+    }
+
+    private CompletableFuture<Optional<LocalProblems>> query(MemberId member) {
+        return transport
+                .call(member, SERVICE, new byte[1], TIMEOUT)
+                .thenApply(response -> Optional.of(Records.read(Bytes.wrap(response), LocalProblems.class)))
+                .exceptionally(failure -> Optional.empty());
+    }
+
+    private static OpenProblem describeGap(MemberId member) {
+        return new OpenProblem(
+                ProblemScope.CLUSTER,
+                Finding.advice(
+                        ProblemSources.NOT_CHECKED,
+                        member.value(),
+                        "The clients and background tasks of " + member + " were not checked.",
+                        "It is starting, is busy or runs an earlier version. Check again later."));
+    }
+
+    /** Leaves out the grants, which can be large. */
+    private List<TokenInfo> readTokens() {
+        List<TokenInfo> tokens = new ArrayList<>();
+        new KeyspaceClient(core.keyspace())
+                .each(KeyRange.prefix(TokenRecord.folder()), Integer.MAX_VALUE, ReadLevel.STALE, stored -> {
+                    TokenRecord token = TokenRecord.of(stored.key(), stored.value());
+                    if (!token.isOfLogin())
+                        tokens.add(new TokenInfo(
+                                token.id(),
+                                token.name(),
+                                token.role().word(),
+                                ApiValues.time(token.createdMillis()),
+                                ApiValues.timeOrNull(token.expiresMillis()),
+                                null,
+                                null,
+                                null,
+                                null));
+                });
+        return tokens;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.attune.server.node;
+
+import dev.attune.http.RouteTable;
+import dev.attune.server.membership.LeaderTasks;
+import dev.attune.services.auth.RefusedTokens;
+import dev.attune.services.auth.TokenProblems;
+import dev.attune.services.instances.Instances;
+import dev.attune.services.instances.OverdueRestarts;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.notify.delivery.FailingChannels;
+import dev.attune.services.problems.ProblemMonitor;
+import dev.attune.services.problems.ProblemRecorder;
+import dev.attune.services.problems.ProblemRoutes;
+import dev.attune.services.problems.ProblemService;
+import dev.attune.services.problems.ProblemSources;
+import dev.attune.transport.PeerTransport;
+import java.time.Clock;
+import java.util.stream.Stream;
+
+/** Connects the sources of problems to a node's list of them. */
+final class ProblemWiring {
+    private static final long ROUND_SECONDS = 5;
+
+    private final NodeCore core;
+    private final KeyspaceClient store;
+    private final Clock clock;
+    private final Instances instances;
+    private final TokenProblems tokens;
+    private final ProblemSources shared = new ProblemSources();
+    private final ProblemSources local = new ProblemSources();
+    private final ProblemMonitor monitor;
+
+    ProblemWiring(NodeCore core, PeerTransport transport, Instances instances, RefusedTokens refused, Clock clock) {
+        this.core = core;
+        this.clock = clock;
+        this.instances = instances;
+        store = new KeyspaceClient(core.keyspace());
+        tokens = new TokenProblems(store, refused, instances::listTokenUses);
+        local.add("tasks", core.threads().failures());
+        local.add("tokens", tokens);
+        local.add("restarts", new OverdueRestarts(instances));
+        shared.add("channels", new FailingChannels(store));
+        MemberProblems members = new MemberProblems(core, transport, local, clock);
+        monitor = new ProblemMonitor(
+                store,
+                now -> Stream.of(members, shared)
+                        .flatMap(each -> each.find(now).stream())
+                        .toList(),
+                clock);
+    }
+
+    /** Returns the sources that read replicated state, so that every node finds the same. */
+    ProblemSources shared() {
+        return shared;
+    }
+
+    /** Returns the sources that read this node's memory. The other nodes query them. */
+    ProblemSources local() {
+        return local;
+    }
+
+    ProblemMonitor monitor() {
+        return monitor;
+    }
+
+    /** Mounts the routes and starts the rounds. */
+    void mount(RouteTable table, LeaderTasks leader) {
+        new ProblemRoutes(new ProblemService(store, monitor)).mount(table);
+        LeaderTasks everyNode = new LeaderTasks(core.threads(), () -> true);
+        everyNode.every(ROUND_SECONDS, "problem-search", monitor::refresh);
+        everyNode.every(
+                1,
+                "token-departures",
+                () -> instances.drainDepartures(use -> tokens.recordDeparture(use, clock.millis())));
+        ProblemRecorder recorder = new ProblemRecorder(store);
+        leader.every(ROUND_SECONDS, "problem-events", () -> {
+            long checkedMillis = monitor.latestMillis();
+            if (checkedMillis > 0) recorder.record(monitor.latest(), checkedMillis);
+        });
+        leader.every(3_600, "problem-retention", () -> tokens.trim(clock.millis()));
+    }
+}

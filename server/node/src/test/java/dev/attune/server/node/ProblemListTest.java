@@ -1,0 +1,253 @@
+package dev.attune.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import dev.attune.client.AttuneClient;
+import dev.attune.consensus.MemberId;
+import dev.attune.harness.rest.RestClient;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.server.membership.LeaderTasks;
+import dev.attune.server.options.NodeOptions;
+import dev.attune.services.problems.TaskFailures;
+import dev.attune.tuning.signal.Steps;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Problems begin and end with their causes, on a real node whose clock the tests advance. Each test has its own environment. */
+@Tag("full")
+@Timeout(240)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class ProblemListTest {
+    private final AtomicLong aheadMillis = new AtomicLong();
+    private final List<String> received = new CopyOnWriteArrayList<>();
+    private Path directory;
+    private AttuneNode node;
+    private RestClient admin;
+    private HttpServer receiver;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        directory = temporary;
+        InstantSource time = () -> Instant.now().plusMillis(aheadMillis.get());
+        node = AttuneNode.start(
+                NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0),
+                List.of(),
+                Steps.DEFAULT,
+                time.withZone(ZoneOffset.UTC),
+                cause -> {});
+        node.ready().get(60, TimeUnit.SECONDS);
+        admin = RestClient.ofPort(node.apiPort())
+                .withToken(Files.readString(node.tokenFile()).strip());
+        admin = logIn("'role': 'admin'");
+        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            String path = exchange.getRequestURI().getPath();
+            received.add(path + " "
+                    + Bytes.wrap(exchange.getRequestBody().readAllBytes()).toUtf8());
+            exchange.sendResponseHeaders(path.equals("/gone") ? 404 : 204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        call("POST", "notifications/destinations", "{'destinations': ['" + url("") + "']}");
+    }
+
+    @AfterAll
+    void stop() {
+        receiver.stop(0);
+        node.close();
+    }
+
+    @Test
+    void expiringToken_isNamedBeforeAndAfter_toThoseWhoMayReadTheApplication() throws Exception {
+        call("PUT", "envs/expiry/apps/orders/files/a.yaml", "v: 1");
+        RestClient team = logIn(grant("expiry", "orders"));
+        RestClient others = logIn(grant("expiry", "billing"));
+        try (AttuneClient client =
+                connect(call("POST", "tokens", "{'name': 'shop', 'role': 'reader', 'validSeconds': 7776000}"))) {
+            client.config(InstanceSpec.of("i1", "expiry", "orders"));
+            assertThat(list(admin, "expiry/")).isEmpty();
+            advance(Duration.ofDays(85));
+            awaitList("expiry/", "problem token-in-use-expires");
+            advance(Duration.ofDays(6));
+            awaitList("expiry/", "problem clients-refused");
+            assertThat(list(team, "")).containsExactly("problem clients-refused");
+            assertThat(list(others, "")).isEmpty();
+            assertThat(call("GET", "problems", "").toString()).contains("their token shop expired");
+        }
+        advance(Duration.ofMinutes(3));
+        awaitList("expiry/");
+    }
+
+    @Test
+    void revokedToken_isNamedOnlyWhileInstancesUseIt() throws Exception {
+        JsonNode token = call("POST", "tokens", "{'name': 'leaked', 'role': 'reader'}");
+        try (AttuneClient client = connect(token)) {
+            client.config(InstanceSpec.of("i1", "revoked", "orders"));
+            admin.send("DELETE", "/api/v1/tokens/" + token.get("id").asText(), "");
+            awaitList("revoked/", "problem clients-refused");
+        }
+        advance(Duration.ofMinutes(3));
+        awaitList("revoked/");
+    }
+
+    @Test
+    void oneRequestWithAnExpiredToken_isNoProblem_butManyAre() throws Exception {
+        JsonNode token = call("POST", "tokens", "{'name': 'job', 'role': 'reader', 'validSeconds': 1}");
+        RestClient job = admin.withToken(token.get("token").asText());
+        advance(Duration.ofSeconds(2));
+        assertThat(job.get("/api/v1/whoami").statusCode()).isEqualTo(401);
+        assertThat(list(admin, token.get("id").asText())).isEmpty();
+        for (int i = 0; i < 4; i++) job.get("/api/v1/whoami");
+        awaitList(token.get("id").asText(), "problem clients-refused");
+    }
+
+    @Test
+    void deadChannel_reachesTheMetric_andOnlyChannelsThatAskForProblems() throws Exception {
+        saveChannel("team", "/gone", "");
+        saveChannel("usual", "/usual", "");
+        saveChannel("on-call-team", "/on-call", "'problem'");
+        call("PUT", "envs/chat/apps/orders/files/a.yaml", "v: 1");
+        awaitList("chat/", "problem channel-failing");
+        assertThat(list(logIn("'role': 'reader'"), "channel-failing")).containsExactly("problem restricted");
+
+        advance(Duration.ofMinutes(2));
+        await().atMost(Duration.ofMinutes(1)).until(() -> received.stream()
+                .anyMatch(each -> each.startsWith("/on-call") && each.contains("chat/team does not deliver")));
+        assertThat(admin.get("/metrics").body()).contains("attune_problems{code=\"channel-failing\"} 1");
+        assertThat(call("GET", "envs/chat/notifications/deliveries", "").get("deliveries"))
+                .filteredOn(each -> each.get("channel").asText().equals("usual"))
+                .hasSize(1);
+
+        saveChannel("team", "/repaired", "");
+        awaitList("chat/");
+    }
+
+    @Test
+    void problemOfTheCluster_isSentWithoutDetails_andFailsTheDoctorOnlyFromLevel6() throws Exception {
+        call(
+                "PUT",
+                "envs/ops/notifications/channels/ops",
+                "{'type': 'webhook', 'events': ['problem'], 'url': '" + url("/ops") + "'}");
+        AtomicBoolean leading = new AtomicBoolean(true);
+        TaskFailures tasks = node.core().threads().failures();
+        new LeaderTasks(node.core().threads(), () -> leading.get()).every(1, "sweeping", () -> {
+            throw new IllegalStateException("hunter2");
+        });
+        tasks.record("sweeping-once", new IllegalStateException());
+        awaitList("sweeping", "problem task-failing");
+        assertThat(read(admin, "sweeping").toString())
+                .contains("\"failsDoctor\":true")
+                .doesNotContain("hunter2");
+        call("PUT", "cluster/level", "{'level': 5}");
+        assertThat(read(admin, "sweeping").toString()).contains("\"failsDoctor\":false");
+        call("PUT", "cluster/level", "{'level': 6}");
+
+        advance(Duration.ofMinutes(2));
+        await().atMost(Duration.ofMinutes(1)).until(() -> received.stream()
+                .anyMatch(each -> each.startsWith("/ops") && each.contains("task-failing")));
+        assertThat(received).noneMatch(each -> each.contains("sweeping"));
+        leading.set(false);
+        awaitList("sweeping");
+    }
+
+    @Test
+    void rolloutThatAPersonPaused_becomesAProblemAfterAnHour() throws Exception {
+        call(
+                "POST",
+                "envs/paused/rollouts",
+                "{'strategy': 'progressive', 'stages': [{'count': 1, 'seconds': 86400}], 'files': [{'application': 'orders', 'file': 'a.yaml', 'text': 'v: 1'}]}");
+        await().atMost(Duration.ofMinutes(1)).until(() -> call("GET", "envs/paused/rollouts/1", "")
+                .get("phase")
+                .asText()
+                .equals("STAGE"));
+        assertThat(list(admin, "paused/")).isEmpty();
+        call("POST", "envs/paused/rollouts/1/pause", "");
+        awaitList("paused/", "advice rollout-paused");
+        advance(Duration.ofHours(1));
+        awaitList("paused/", "problem rollout-paused");
+        call("POST", "envs/paused/rollouts/1/abort", "");
+        awaitList("paused/");
+    }
+
+    private void advance(Duration time) {
+        aheadMillis.addAndGet(time.toMillis());
+    }
+
+    private String url(String path) {
+        return "http://127.0.0.1:" + receiver.getAddress().getPort() + path;
+    }
+
+    private void saveChannel(String name, String path, String events) throws Exception {
+        call(
+                "PUT",
+                "envs/chat/notifications/channels/" + name,
+                "{'type': 'webhook', 'url': '" + url(path) + "', 'events': [" + events + "]}");
+    }
+
+    private AttuneClient connect(JsonNode token) {
+        return AttuneClient.builder()
+                .endpoints("127.0.0.1:" + node.apiPort())
+                .token(token.get("token").asText())
+                .snapshotDirectory(directory.resolve(token.get("id").asText()))
+                .startTimeout(Duration.ofMinutes(1))
+                .build();
+    }
+
+    private static String grant(String environment, String application) {
+        return "'role': 'scoped', 'grants': [{'environment': '" + environment + "', 'application': '" + application
+                + "', 'file': '*', 'verbs': ['read']}]";
+    }
+
+    private RestClient logIn(String access) throws Exception {
+        return admin.withToken(call("POST", "tokens", "{'name': 'person', " + access + "}")
+                .get("token")
+                .asText());
+    }
+
+    private JsonNode call(String method, String path, String body) throws Exception {
+        return admin.json(method, "/api/v1/" + path, body.replace('\'', '"'));
+    }
+
+    private void awaitList(String subject, String... expected) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(list(admin, subject)).containsExactly(expected));
+    }
+
+    private static List<String> list(RestClient caller, String subject) throws Exception {
+        return read(caller, subject).stream()
+                .map(each ->
+                        each.get("severity").asText() + " " + each.get("code").asText())
+                .toList();
+    }
+
+    private static List<JsonNode> read(RestClient caller, String subject) throws Exception {
+        return caller.json("GET", "/api/v1/problems?fresh=true", "")
+                .get("problems")
+                .valueStream()
+                .filter(each -> each.get("subject").asText().startsWith(subject))
+                .toList();
+    }
+}

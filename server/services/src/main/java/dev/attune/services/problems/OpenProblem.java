@@ -1,0 +1,19 @@
+package dev.attune.services.problems;
+
+import dev.attune.api.health.Finding;
+
+/**
+ * A finding of a source. Its text reaches chat channels, so it must not quote a value.
+ *
+ * @param countsAtEveryLevel whether it also makes the doctor fail below compatibility level 6
+ */
+public record OpenProblem(ProblemScope scope, Finding finding, boolean countsAtEveryLevel) {
+    public OpenProblem(ProblemScope scope, Finding finding) {
+        this(scope, finding, false);
+    }
+
+    /** Returns its identity across rounds and nodes. Advice that becomes a problem is a new entry. */
+    String id() {
+        return finding.severity().word() + "/" + finding.code() + "/" + scope.environment() + "/" + finding.subject();
+    }
+}

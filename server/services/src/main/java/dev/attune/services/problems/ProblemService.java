@@ -1,0 +1,52 @@
+package dev.attune.services.problems;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Principal;
+import dev.attune.api.ApiValues;
+import dev.attune.api.health.Finding;
+import dev.attune.api.health.ProblemList;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.services.keyspace.KeyspaceClient;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Lists the problems that a caller may see. Thread-safe; blocks. */
+public final class ProblemService {
+    private final KeyspaceClient store;
+    private final ProblemMonitor monitor;
+
+    public ProblemService(KeyspaceClient store, ProblemMonitor monitor) {
+        this.store = store;
+        this.monitor = monitor;
+    }
+
+    /** @param fresh whether to check again even if the last result is only seconds old */
+    public ProblemList list(Principal caller, boolean fresh) {
+        caller.require(Permission.KNOWN);
+        boolean includesNodes = caller.may(Permission.READ);
+        boolean allCount = store.compatibilityLevel().enables(CompatibilityLevel.Behavior.EVERY_PROBLEM_COUNTS);
+        List<ProblemList.Entry> entries = new ArrayList<>();
+        Set<String> hiddenCodes = new HashSet<>();
+        for (DatedProblem each : fresh && includesNodes ? monitor.refresh() : monitor.readRecent()) {
+            OpenProblem problem = each.problem();
+            Finding finding = problem.finding();
+            String since = ApiValues.time(each.sinceMillis());
+            if (problem.scope().isVisibleTo(caller))
+                entries.add(ProblemList.Entry.of(finding, since, allCount || problem.countsAtEveryLevel()));
+            // This caller can read the code in the metrics, and may be following its alert.
+            else if (includesNodes && finding.severity() == Finding.Severity.PROBLEM && hiddenCodes.add(finding.code()))
+                entries.add(ProblemList.Entry.of(describeHidden(finding.code()), since, allCount));
+        }
+        return new ProblemList(includesNodes, entries);
+    }
+
+    private static Finding describeHidden(String code) {
+        return Finding.problem(
+                "restricted",
+                code,
+                "Only administrators see the details of the problem " + code + ".",
+                "Ask one to run: attune cluster doctor");
+    }
+}

@@ -1,0 +1,56 @@
+package dev.attune.services.rollouts;
+
+import dev.attune.api.health.Finding;
+import dev.attune.rollout.coordinate.RolloutControl;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.problems.FirstSeen;
+import dev.attune.services.problems.OpenProblem;
+import dev.attune.services.problems.ProblemScope;
+import dev.attune.services.problems.ProblemSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Finds the rollouts that wait for a person. Not thread-safe. */
+public final class PausedRollouts implements ProblemSource {
+    /** Until then, whoever paused a rollout is assumed to be watching it. */
+    private static final long FORGOTTEN_MILLIS = Duration.ofHours(1).toMillis();
+
+    private final Supplier<List<RolloutRecord>> unfinished;
+    private final FirstSeen<String> paused = new FirstSeen<>();
+
+    public PausedRollouts(Supplier<List<RolloutRecord>> unfinished) {
+        this.unfinished = unfinished;
+    }
+
+    @Override
+    public List<OpenProblem> find(long nowMillis) {
+        List<OpenProblem> found = unfinished.get().stream()
+                .filter(RolloutRecord::paused)
+                .map(each -> describe(each, nowMillis))
+                .toList();
+        paused.endRound();
+        return found;
+    }
+
+    private OpenProblem describe(RolloutRecord rollout, long nowMillis) {
+        String address = rollout.environment() + "/" + rollout.number();
+        boolean byPerson = RolloutControl.isPausedByCommand(rollout);
+        boolean watched = byPerson && nowMillis - paused.note(address, nowMillis) < FORGOTTEN_MILLIS;
+        List<String> applications = rollout.plan().files().stream()
+                .map(each -> each.file().application())
+                .distinct()
+                .toList();
+        // After a colon, a reason quotes an instance or a person.
+        String reason = rollout.reason().split(": ", 2)[0];
+        return new OpenProblem(
+                new ProblemScope(rollout.environment(), applications, false),
+                new Finding(
+                        watched ? Finding.Severity.ADVICE : Finding.Severity.PROBLEM,
+                        "rollout-paused",
+                        address,
+                        "Rollout " + address + " waits for a person: " + reason,
+                        "Continue or abort it. For details: attune rollout show " + rollout.environment() + " "
+                                + rollout.number()));
+    }
+}

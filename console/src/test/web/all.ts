@@ -10,3 +10,4 @@ import "./notices";
 import "./schema";
 import "./server-messages";
 import "./versions";
+import "./warnings";

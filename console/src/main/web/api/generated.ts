@@ -364,6 +364,10 @@ export interface components {
             appliedIndex: number;
             stateHash: string;
         };
+        CodedWarning: {
+            code: string;
+            message: string;
+        };
         CommentRequest: {
             /** @description Plain text of at most 4,000 characters. */
             text?: string | null;
@@ -728,6 +732,7 @@ export interface components {
         };
         DriftResponse: {
             files: components["schemas"]["FileDrift"][];
+            codedWarnings?: components["schemas"]["CodedWarning"][];
         };
         DryRunRequest: {
             from?: string | null;
@@ -739,6 +744,7 @@ export interface components {
             problems: components["schemas"]["FileProblem"][];
             warnings?: string[];
             conditions?: string[];
+            codedWarnings?: components["schemas"]["CodedWarning"][];
         };
         EffectiveResponse: {
             /** Format: int64 */
@@ -2040,6 +2046,8 @@ export interface components {
             base64?: string;
             /** @description Secrets that are copied or left empty, and undone emergency releases. */
             warnings?: string[];
+            /** @description The same warnings with their codes. */
+            codedWarnings?: components["schemas"]["CodedWarning"][];
         };
         PublishResponse: {
             /** @description False if the content was already current. */
@@ -2272,6 +2280,8 @@ export interface components {
             notAsked?: components["schemas"]["RolloutInstanceListBystander"][];
             /** @description The nodes that do not respond. Their instances may lack the release. */
             unreachable?: components["schemas"]["UnreachableNode"][];
+            /** @description True if the limit has left out instances. */
+            truncated?: boolean;
         };
         RolloutInstanceListBystander: {
             application: string;
@@ -2436,6 +2446,7 @@ export interface components {
             files: components["schemas"]["DesiredFile"][];
             rollout?: components["schemas"]["StartRolloutRequest"];
             besideRollouts?: boolean;
+            authors?: string[];
         };
         SourceRollout: {
             /** Format: int64 */
@@ -2880,6 +2891,7 @@ export interface components {
             summary: string;
             forecast?: components["schemas"]["VoteResponseKey"][];
             gaps?: string[];
+            codedWarnings?: components["schemas"]["CodedWarning"][];
         };
         VoteResponseKey: {
             application: string;
@@ -2941,6 +2953,7 @@ export type CheckResponsePolicy = components['schemas']['CheckResponsePolicy'];
 export type CheckResponseStage = components['schemas']['CheckResponseStage'];
 export type CheckResponseViolation = components['schemas']['CheckResponseViolation'];
 export type ClusterInfo = components['schemas']['ClusterInfo'];
+export type CodedWarning = components['schemas']['CodedWarning'];
 export type CommentRequest = components['schemas']['CommentRequest'];
 export type CompactRequest = components['schemas']['CompactRequest'];
 export type CompactResponse = components['schemas']['CompactResponse'];

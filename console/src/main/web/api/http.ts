@@ -1,3 +1,4 @@
+import { Store } from "../state/store";
 import { BASE } from "./base";
 import type { components } from "./generated";
 
@@ -64,6 +65,20 @@ const STALE = /^\/api\/v1\/envs(\/[^/]+\/apps(\/[^/]+\/files(\/[^/]+(\/(releases
 /** The POST routes that store nothing. */
 const WITHOUT_EFFECT = /\/(check|dry-run|draft\/\w+|flags\/evaluate|tune\/backtest)$/;
 
+/** The warnings of writes, until the user dismisses them. */
+export const writeWarnings = new Store<string[]>([]);
+
+function addWarnings(header: string): void {
+  let messages: string[];
+  try {
+    messages = (JSON.parse(header) as components["schemas"]["CodedWarning"][]).map(({ message }) => message);
+  } catch {
+    // A header that a proxy has truncated must not make a committed write look failed.
+    messages = [header];
+  }
+  writeWarnings.set([...new Set([...writeWarnings.value, ...messages])]);
+}
+
 /** The responses that each live reader has requested, by the reader's signal and then by URL. */
 export const responseCaches = new WeakMap<AbortSignal, Map<string, Promise<unknown>>>();
 
@@ -120,6 +135,9 @@ export async function call<T>(method: string, path: string, options: RequestOpti
   if (!answer.ok) throw await problem(answer);
   const warning = answer.headers.get("Attune-Warning");
   if (warning) options.onWarning?.(warning);
+  const coded = answer.headers.get("Attune-Coded-Warnings");
+  // A preview repeats while the user types. The vote and the write itself have the same warnings.
+  if (coded && method !== "GET" && !WITHOUT_EFFECT.test(path)) addWarnings(coded);
   if (options.raw) return new Uint8Array(await answer.arrayBuffer()) as T;
   const body = await answer.text();
   const rollout = answer.headers.get("Attune-Rollout");

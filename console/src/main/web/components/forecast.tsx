@@ -10,7 +10,9 @@ import { EFFECT_TONES } from "./instances";
 type Row = NonNullable<VoteResponse["forecast"]>[number];
 
 /** The vote of the running instances on unpublished content, and what each changed key would do. */
-export function Forecast({ vote: { outcome, summary, forecast = [], gaps = [] } }: { vote: VoteResponse }) {
+export function Forecast({ vote }: { vote: VoteResponse }) {
+  const { outcome, summary, forecast = [] } = vote;
+  const gaps = vote.codedWarnings?.map(({ message }) => message) ?? vote.gaps ?? [];
   const warns = gaps.length > 0 || forecast.some((row) => row.warning);
   const tone = outcome === "rejected" ? "failed" : warns ? "warning" : outcome === "accepted" ? "done" : "idle";
   return (

@@ -907,7 +907,7 @@ export const en = {
 
   // Search
   search: "Search",
-  moreHits: "The results are incomplete. Refine your search.",
+  incompleteList: "The results are incomplete, because they exceed the server's limit.",
   lineNumber: (line: number) => `Line ${line}`,
 
   // Start

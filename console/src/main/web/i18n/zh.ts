@@ -868,7 +868,7 @@ export const zh: Words = {
 
   // Search
   search: "搜索",
-  moreHits: "结果不完整，请缩小搜索范围。",
+  incompleteList: "结果超出服务端上限，因此不完整。",
   lineNumber: (line) => `第 ${line} 行`,
 
   // Start

@@ -8,7 +8,6 @@ import { Card } from "../ui/card";
 import { Field } from "../ui/fields";
 import { Page } from "../ui/page";
 import { Shown } from "../ui/shown";
-import { Notice } from "../ui/status";
 import { Table } from "../ui/table";
 import { t } from "../i18n/words";
 
@@ -27,7 +26,6 @@ export function SearchPage({ query }: { query: URLSearchParams }) {
         initial={q}
         onChange={(event) => setQuery({ q: event.currentTarget.value }, "push")}
       />
-      {found.value?.truncated && <Notice tone="warning">{t.moreHits}</Notice>}
       {q && (
         <Card>
           <Shown of={found}>

@@ -4,6 +4,7 @@ import type { Live } from "../api/live";
 import { localize } from "../i18n/server";
 import { t, translate } from "../i18n/words";
 import { Icon } from "./icon";
+import { Notice } from "./status";
 import { clock } from "./time";
 
 /** Shows a failure: its translated error code, followed by the server's detail. A refusal states only its reason. */
@@ -21,6 +22,10 @@ export function ErrorNotice({ problem, children }: { problem: Problem; children?
   );
 }
 
+function isTruncated(response: unknown): boolean {
+  return response instanceof Object && "truncated" in response && response.truncated === true;
+}
+
 interface Props<T> {
   of: Live<T>;
   children: (value: T) => ComponentChildren;
@@ -33,6 +38,7 @@ export function Shown<T>({ of, children }: Props<T>) {
   return (
     <>
       {of.problem && of.at && <ErrorNotice problem={of.problem}> {t.notUpdating(clock(of.at))}</ErrorNotice>}
+      {isTruncated(of.value) && <Notice tone="warning">{t.incompleteList}</Notice>}
       {children(of.value)}
     </>
   );

@@ -1,3 +1,8 @@
+import { useEffect } from "preact/hooks";
+import { writeWarnings } from "../api/http";
+import { localize } from "../i18n/server";
+import { t } from "../i18n/words";
+import { Button } from "./button";
 import { Notice } from "./status";
 import { Store, useStore } from "../state/store";
 
@@ -11,13 +16,25 @@ export function showToast(text: string, warning?: string): void {
   setTimeout(() => current.value === toast && current.set(undefined), VISIBLE_MILLIS * (warning ? 4 : 1));
 }
 
+function dismissWarnings(): void {
+  writeWarnings.set([]);
+}
+
 export function ToastHost() {
   const toast = useStore(current);
+  const warnings = useStore(writeWarnings);
+  // They must not outlast a logout.
+  useEffect(() => dismissWarnings, []);
   return (
     <div class="toasts" role="status">
       {toast && (
         <Notice tone={toast.warning ? "warning" : "done"}>
           {toast.text} {toast.warning}
+        </Notice>
+      )}
+      {warnings.length > 0 && (
+        <Notice tone="warning" action={<Button label={t.close} onClick={dismissWarnings} />}>
+          {warnings.map((text) => localize(text)).join(" ")}
         </Notice>
       )}
     </div>

@@ -17,6 +17,9 @@ public record ChangeForecast(List<Entry> entries, int omitted) {
     /** The maximum number of changed keys that an instance checks in a dry run, because real updates wait for the check. */
     public static final int CHANGED_KEYS_MAX = 2_000;
 
+    /** Starts the detail of a key with the warning {@link Warning#REMOVED}. */
+    public static final String REMOVED_BUT_READ = "removed, but the application reads it";
+
     /** Why a key deserves the writer's attention. The ordinal is the wire number. */
     public enum Warning {
         NONE,
@@ -46,8 +49,7 @@ public record ChangeForecast(List<Entry> entries, int omitted) {
         /** Returns the status with the warning in its detail. */
         public KeyStatus toStatus() {
             if (warning != Warning.REMOVED) return status;
-            String detail =
-                    "removed, but the application reads it" + (status.detail().isEmpty() ? "" : "; " + status.detail());
+            String detail = REMOVED_BUT_READ + (status.detail().isEmpty() ? "" : "; " + status.detail());
             return new KeyStatus(status.key(), status.effect(), detail);
         }
     }

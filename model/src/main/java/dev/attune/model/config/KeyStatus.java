@@ -18,6 +18,9 @@ public record KeyStatus(String key, Effect effect, String detail) {
     /** Starts the detail of a live key that has reached a program whose reads cannot be observed. It is shown as "delivered". */
     public static final String DELIVERED = "delivered: ";
 
+    /** Starts the detail of a key that was accepted although one of its validations failed to run. */
+    public static final String NOT_VALIDATED = "not checked: a validation could not run, see the instance's log";
+
     /** The maximum length of a key, in characters. */
     public static final int KEY_LENGTH_MAX = 256;
 

@@ -6,6 +6,7 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.PartialResponses;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.TokenForms;
@@ -103,6 +104,11 @@ public final class ApiClient {
         return this;
     }
 
+    /** Reports a warning as if a response had it. */
+    void warn(CodedWarning warning) {
+        warnings.accept(warning);
+    }
+
     private static SSLContext trust(Path authority) {
         try {
             return TrustedCertificates.trust(Files.readAllBytes(authority));
@@ -123,7 +129,9 @@ public final class ApiClient {
 
     /** Sends a request whose response is a record. */
     public <T extends Record> ApiResponse<T> call(ApiRequest request, Class<T> type) {
-        return new ApiResponse<>(call(request), type);
+        JsonNode response = call(request);
+        PartialResponses.listUnreachable(response).forEach(warnings);
+        return new ApiResponse<>(response, type);
     }
 
     /** Sends a request and returns the response as JSON, or a missing node if it has no body. */

@@ -3,10 +3,13 @@ package dev.attune.cli.api;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +28,8 @@ public final class KeyStatusReport {
     // Each file takes a query of all nodes.
     private static final int FILES_MAX = 20;
     private static final int WARNINGS_MAX = 20;
+    private static final String NOT_SHOWN =
+            "not checked for over " + FILES_MAX + " files: which keys need a restart. See attune instances.";
 
     private final ApiClient client;
     private final long startNanos = System.nanoTime();
@@ -42,7 +47,11 @@ public final class KeyStatusReport {
     public List<String> describeChange(String environment, @Nullable String id, int files) throws InterruptedException {
         List<String> lines = new ArrayList<>(client.describeDelivery().stream().toList());
         boolean withoutVoters = !lines.isEmpty() && client.delivery().isEmpty();
-        if (id == null || files > FILES_MAX || withoutVoters) return lines;
+        if (id == null || withoutVoters) return lines;
+        if (files > FILES_MAX) {
+            if (votes > 0) lines.add(NOT_SHOWN);
+            return lines;
+        }
         Map<Coordinate, Long> releases = new LinkedHashMap<>();
         for (ChangeInfo.Edit each : find(ApiPath.environment(environment).resolve("changes", id), ChangeInfo.class)
                 .map(ChangeInfo::edits)
@@ -56,7 +65,8 @@ public final class KeyStatusReport {
 
     /** Returns the statuses of the keys of a rollout that has committed. */
     public List<String> describeRollout(RolloutInfo rollout) throws InterruptedException {
-        if (rollout.targets() == 0 || rollout.plan().files().size() > FILES_MAX) return List.of();
+        if (rollout.targets() == 0) return List.of();
+        if (rollout.plan().files().size() > FILES_MAX) return List.of(NOT_SHOWN);
         Map<Coordinate, Long> releases = new LinkedHashMap<>();
         for (RolloutInfo.Move each : rollout.plan().files())
             if (each.after() != each.before())
@@ -98,7 +108,13 @@ public final class KeyStatusReport {
 
     /** Returns whether a dry run warns of this status. An unread key without a hint may be one that the write has removed. */
     private static boolean isWarning(OutcomeResponse.Key status) {
-        return Stream.of("did you mean", "deprecated", "removed, but", "expected one of", "the gateway expects")
+        return Stream.of(
+                        "did you mean",
+                        "deprecated",
+                        "removed, but",
+                        "expected one of",
+                        "the gateway expects",
+                        KeyStatus.NOT_VALIDATED)
                 .anyMatch(status.detail()::startsWith);
     }
 
@@ -121,6 +137,9 @@ public final class KeyStatusReport {
             return Optional.of(client.get(path, type).body());
         } catch (AttuneException e) {
             // The write has succeeded. The node may be older, or the token may not read its outcome.
+            if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.PERMISSION_DENIED)
+                client.warn(WarningCode.NOT_CHECKED.with(
+                        "The write succeeded, but whether it needs a restart was not checked: " + e.getMessage()));
             return Optional.empty();
         }
     }

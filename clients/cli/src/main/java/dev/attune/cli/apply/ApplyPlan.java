@@ -5,10 +5,13 @@ import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceUpdate;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.output.WarningLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,7 @@ public record ApplyPlan(
         List<FileProblem> problems,
         int unchanged,
         int releasing,
-        List<String> notes,
+        Remarks remarks,
         List<String> conditions,
         SourceUpdate ownership,
         List<SourceRollout> rollouts,
@@ -49,6 +52,15 @@ public record ApplyPlan(
                     .filter(each -> !each.obsolete())
                     .findFirst();
         }
+    }
+
+    /** What the user must know besides the diffs. */
+    public record Remarks(List<String> notes, List<CodedWarning> warnings) {}
+
+    /** Returns one line for each note and warning. */
+    public List<String> notes() {
+        return Stream.concat(remarks.notes.stream(), remarks.warnings.stream().map(WarningLog::describe))
+                .toList();
     }
 
     public List<PlannedFile> files() {

@@ -5,6 +5,7 @@ import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DesiredSettings;
 import dev.attune.api.apply.DriftRequest;
+import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.DryRunResponse;
@@ -15,6 +16,8 @@ import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.ValidChange;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.Progress;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -53,12 +57,16 @@ public final class ApplyPlanner {
     private final List<PlannedFile> differing = new ArrayList<>();
     private final Set<FileProblem> problems = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private final Set<CodedWarning> warnings = new LinkedHashSet<>();
+    private final Map<String, CodedWarning> codedByMessage = new HashMap<>();
     private final Set<String> conditions = new LinkedHashSet<>();
     private final List<ManagedPath> adopt = new ArrayList<>();
     private final List<String> forget = new ArrayList<>();
     private final Map<Long, SourceRollout> rollouts = new TreeMap<>();
     private List<DesiredFile> deletions = List.of();
-    private CommitOrder commits;
+    /** Null if the command does not read Git. */
+    private @Nullable CommitOrder commits;
+
     private List<String> deleteSecrets = List.of();
     private List<String> undoEmergency = List.of();
     private Set<String> emergencies = Set.of();
@@ -81,7 +89,6 @@ public final class ApplyPlanner {
         this.imported = imported;
         this.terminal = terminal;
         this.from = imported.from().isEmpty() ? null : imported.from();
-        this.commits = new CommitOrder(source, Optional.empty(), Map.of(), false);
     }
 
     /** Lets the source delete the secrets with these keys. */
@@ -123,7 +130,9 @@ public final class ApplyPlanner {
     public ApplyPlan plan(PruneRule prune, boolean release) throws IOException, InterruptedException {
         SourceState state = source.read();
         List<String> remarks = new ArrayList<>(imported.notes());
-        CommitOrder.Result commit = commits.check(state.commit(), remarks::add);
+        List<CodedWarning> doubts = new ArrayList<>(imported.warnings());
+        CommitOrder.Result commit =
+                commits == null ? CommitOrder.Result.NONE : commits.check(state.commit(), doubts::add);
         compareAll(state, prune);
         List<SourceRollout> stopped = rollouts.values().stream()
                 .filter(each -> release && each.obsolete())
@@ -137,6 +146,7 @@ public final class ApplyPlanner {
         if (commit.older()) adopt.clear();
         List<ApplyPlan.Step> steps = validate(release);
         remarks.addAll(notes);
+        doubts.addAll(warnings);
         rollouts.values().forEach(each -> remarks.add(RolloutNotes.describe(each, false)));
         stopped.forEach(each -> rollouts.put(each.number(), each));
         return new ApplyPlan(
@@ -145,7 +155,7 @@ public final class ApplyPlanner {
                 problems.stream().map(this::addOrigin).toList(),
                 unchanged,
                 releasing,
-                remarks.stream().distinct().toList(),
+                new ApplyPlan.Remarks(remarks.stream().distinct().toList(), List.copyOf(doubts)),
                 List.copyOf(conditions),
                 new SourceUpdate(adopt, forget, state.changes()),
                 List.copyOf(rollouts.values()),
@@ -178,7 +188,7 @@ public final class ApplyPlanner {
 
     /** Replaces the result of an earlier comparison. */
     private void compareAll(SourceState state, PruneRule prune) throws IOException, InterruptedException {
-        List.of(differing, problems, notes, conditions, adopt, forget, rollouts.values())
+        List.of(differing, problems, notes, warnings, conditions, adopt, forget, rollouts.values())
                 .forEach(Collection::clear);
         unchanged = 0;
         releasing = 0;
@@ -206,7 +216,8 @@ public final class ApplyPlanner {
         }
         for (PlannedFile each : differing)
             TypoFinder.findWarnings(Format.of(each.file().file()), each.text())
-                    .forEach(warning -> notes.add("warning: " + each.path() + ": " + warning));
+                    .forEach(warning ->
+                            warnings.add(WarningCode.TYPO.with(warning).about(each.path())));
         planDeletions(absent, prune);
         if (imported.settings() == null) PublicFileInference.apply(differing, notes);
     }
@@ -261,9 +272,13 @@ public final class ApplyPlanner {
         else if (drift.kind() == DriftState.RELEASING) releasing++;
         else if (drift.kind() == DriftState.SAME && !drift.settingsChanged()) unchanged++;
         else differing.add(file);
-        if (drift.kind() != DriftState.REFUSED && drift.problem() != null)
-            notes.add("warning: " + file.path() + ": " + drift.problem());
-        ApiValues.orEmpty(drift.warnings()).forEach(warning -> notes.add("warning: " + file.path() + ": " + warning));
+        if (drift.kind() != DriftState.REFUSED && drift.problem() != null) warn(file, drift.problem());
+        ApiValues.orEmpty(drift.warnings()).forEach(warning -> warn(file, warning));
+    }
+
+    private void warn(PlannedFile file, String message) {
+        CodedWarning withoutCode = WarningCode.OTHER.with(message).about(file.path());
+        warnings.add(codedByMessage.getOrDefault(withoutCode.message(), withoutCode));
     }
 
     private List<PlannedFile> compare(List<DesiredFile> files) {
@@ -271,8 +286,9 @@ public final class ApplyPlanner {
         try (Progress progress = terminal.progress("comparing files", files.size())) {
             for (List<DesiredFile> part :
                     ReleaseOrder.split(files, DriftRequest.FILES_PER_REQUEST, PlannedFile::sizeOf)) {
-                Iterator<FileDrift> drifts =
-                        source.compare(new DriftRequest(from, part)).files().iterator();
+                DriftResponse response = source.compare(new DriftRequest(from, part));
+                ApiValues.orEmpty(response.codedWarnings()).forEach(each -> codedByMessage.put(each.message(), each));
+                Iterator<FileDrift> drifts = response.files().iterator();
                 for (DesiredFile each : part) {
                     FileDrift drift = drifts.next();
                     compared.add(new PlannedFile(
@@ -309,7 +325,8 @@ public final class ApplyPlanner {
                                         .toList())
                                 .toList()));
                 problems.addAll(response.problems());
-                ApiValues.orEmpty(response.warnings()).forEach(each -> notes.add("warning: " + each));
+                if (response.codedWarnings() != null) warnings.addAll(response.codedWarnings());
+                else ApiValues.orEmpty(response.warnings()).forEach(each -> warnings.add(WarningCode.OTHER.with(each)));
                 conditions.addAll(ApiValues.orEmpty(response.conditions()));
                 for (ValidChange change : response.changes()) {
                     List<PlannedFile> files = change.paths().stream()

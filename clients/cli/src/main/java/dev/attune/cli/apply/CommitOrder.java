@@ -1,26 +1,27 @@
 package dev.attune.cli.apply;
 
 import dev.attune.api.apply.AppliedCommit;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.repository.CommitAncestry;
+import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitHistory;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the repeated job of an older commit from undoing the commits after it.
  *
- * @param history empty if the files come from no commit
  * @param environment the environment variables, for Git's credentials
  */
 public record CommitOrder(
-        SourceClient source, Optional<GitHistory> history, Map<String, String> environment, boolean allowOlder) {
+        SourceClient source, GitCheckout checkout, Map<String, String> environment, boolean allowOlder) {
     private static final int ID_LENGTH = 10;
 
     /**
@@ -28,24 +29,50 @@ public record CommitOrder(
      *
      * @param newest the commit to record; null if there is no new one
      */
-    record Result(@Nullable AppliedCommit newest, boolean older) {}
+    record Result(@Nullable AppliedCommit newest, boolean older) {
+        static final Result NONE = new Result(null, false);
+    }
 
     /** Compares the commit with the last one. Fails with {@code FAILED_PRECONDITION} if it is older, unless that is allowed. */
-    Result check(@Nullable AppliedCommit last, Consumer<String> notes) throws IOException {
-        if (history.isEmpty()
-                || (last != null && last.id().equals(history.get().head().id()))) return new Result(null, false);
-        try (CommitAncestry ancestry = new CommitAncestry(history.get())) {
+    Result check(@Nullable AppliedCommit last, Consumer<CodedWarning> warnings) throws IOException {
+        GitHistory history = checkout.history().orElse(null);
+        checkout.warning().ifPresent(warnings);
+        if (checkout.equals(GitCheckout.NONE) && last != null)
+            warnings.accept(describeUnknownOrder("this folder without Git", last, ""));
+        if (history == null || (last != null && last.id().equals(history.head().id()))) return Result.NONE;
+        try (CommitAncestry ancestry = new CommitAncestry(history)) {
             AppliedCommit commit = ancestry.describe(last);
-            if (last == null || !ancestry.precedes(last) || ancestry.isNewestOf(last.branch(), environment))
-                return new Result(commit, false);
-            notes.accept("warning: " + requireOlderAllowed(commit, last));
-            return new Result(null, true);
+            if (last == null || ancestry.follows(last)) return new Result(commit, false);
+            String newest = ancestry.findNewestOf(last.branch(), environment).orElse("");
+            if (newest.equals(commit.id())) return new Result(commit, false);
+            if (ancestry.precedes(last) || isLeftBehind(commit, last, newest)) {
+                warnings.accept(WarningCode.COMMIT_OLDER.with(requireOlderAllowed(commit, last)));
+                return new Result(null, true);
+            }
+            warnings.accept(describeUnknownOrder(name(commit), last, " Use a full clone of the current branch."));
+            return new Result(commit, false);
         }
     }
 
+    /** A branch that ends with the applied commit has no newer one, whatever a shallow clone or a force push hides. */
+    private boolean isLeftBehind(AppliedCommit commit, AppliedCommit last, String newest) {
+        return newest.equals(last.id())
+                && !commit.branch().isEmpty()
+                && commit.branch().equals(last.branch())
+                && new LevelLookup(source::client).isKnownToEnable(CompatibilityLevel.Behavior.CHECKOUTS_KEEP_COMMIT);
+    }
+
+    private static CodedWarning describeUnknownOrder(String subject, AppliedCommit last, String advice) {
+        return WarningCode.COMMIT_ORDER_UNKNOWN.with(subject + " is not known to follow " + name(last)
+                + ", which was applied before, so it may undo later commits." + advice);
+    }
+
+    private static String name(AppliedCommit commit) {
+        return "commit " + commit.id().substring(0, ID_LENGTH);
+    }
+
     private String requireOlderAllowed(AppliedCommit commit, AppliedCommit last) {
-        String finding = "commit " + commit.id().substring(0, ID_LENGTH) + " is older than commit "
-                + last.id().substring(0, ID_LENGTH) + ", which was applied before";
+        String finding = name(commit) + " is older than " + name(last) + ", which was applied before";
         if (allowOlder) return finding + ".";
         if (!new LevelLookup(source::client).enables(CompatibilityLevel.Behavior.OLDER_COMMITS_REFUSED))
             return finding + ". From compatibility level 5, that needs --allow-older.";

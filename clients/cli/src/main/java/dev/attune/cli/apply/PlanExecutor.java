@@ -1,5 +1,6 @@
 package dev.attune.cli.apply;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceUpdate;
@@ -41,6 +42,12 @@ public final class PlanExecutor {
 
     /** @param retry whether to try a change again that was rejected or rolled back */
     public PlanResult execute(ApplyPlan plan, String message, boolean retry) throws InterruptedException {
+        return execute(plan, message, List.of(), retry);
+    }
+
+    /** @param authors who may not approve the changes. A node of an earlier version refuses the field */
+    public PlanResult execute(ApplyPlan plan, String message, List<String> authors, boolean retry)
+            throws InterruptedException {
         String from = plan.imported().from().isEmpty() ? null : plan.imported().from();
         List<SourceChange> changes = new ArrayList<>();
         Set<PlannedFile> waiting = new HashSet<>();
@@ -64,7 +71,8 @@ public final class PlanExecutor {
                             step.files().stream().map(PlannedFile::desired).toList(),
                             rollouts.findRequested(),
                             // Only a node that reports rollouts knows this field.
-                            step.findRunning().isPresent() ? true : null));
+                            step.findRunning().isPresent() ? true : null,
+                            ApiValues.emptyToNull(authors)));
                     if (changes.isEmpty()) source.recordCommit(plan.commit());
                     if (PlanResult.isReleased(change)) delivered = change.id();
                     if (change.releasable()) change = rollouts.start(change);

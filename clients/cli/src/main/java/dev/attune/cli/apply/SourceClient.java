@@ -29,6 +29,7 @@ import dev.attune.model.config.Names;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The routes of one source. */
@@ -108,7 +109,11 @@ public final class SourceClient {
                 plan.files().stream().allMatch(each -> each.drift().kind() == DriftState.SAME);
         return onlySettings && vote.outcome().equals(VoteResponse.UNCHECKED)
                 ? new VoteResponse(
-                        vote.outcome(), "not checked: no file's content changes", vote.forecast(), vote.gaps())
+                        vote.outcome(),
+                        "not checked: no file's content changes",
+                        vote.forecast(),
+                        vote.gaps(),
+                        vote.codedWarnings())
                 : vote;
     }
 
@@ -123,8 +128,12 @@ public final class SourceClient {
                 : change;
     }
 
-    /** Returns the Git commit of the latest released change that has one and edits one of these paths. */
-    public Optional<String> findReleasedCommit(Set<String> paths) {
+    /**
+     * Returns the Git commit of the latest released change that has one and edits one of these paths.
+     *
+     * @param gaps gets a sentence if the search gives up
+     */
+    public Optional<String> findReleasedCommit(Set<String> paths, Consumer<String> gaps) {
         ApiPath first = ApiPath.environment(environment)
                 .resolve("changes")
                 .query("state", "RELEASED")
@@ -141,6 +150,8 @@ public final class SourceClient {
             if (commit.isPresent() || page.before() == null) return commit;
             next = first.query("before", page.before());
         }
+        gaps.accept("None of the last " + PAGES_MAX * CHANGES_PER_PAGE
+                + " changes names a commit of these files, so authors may be missing.");
         return Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.orEmpty;
 
 import dev.attune.api.apply.DesiredSettings;
 import dev.attune.api.transfer.ExportManifest;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.model.config.Coordinate;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,7 +102,8 @@ final class AttuneExport implements SourceSystem.Reader {
                 found.skipped(),
                 found.notes(),
                 found.origins(),
-                found.refused());
+                found.refused(),
+                found.warnings());
     }
 
     /** Refuses an Apollo or Nacos export, which could otherwise be imported with meaningless names and contents. */
@@ -139,7 +141,8 @@ final class AttuneExport implements SourceSystem.Reader {
                     each.format(),
                     each.environmentKeys());
             if (settings.replace(key, own) == null)
-                builder.note(SETTINGS + " has settings for " + key + ", which is not among the files.");
+                builder.warn(WarningCode.SETTINGS_WITHOUT_FILE.with(
+                        SETTINGS + " has settings for " + key + ", which is not among the files."));
         }
         return settings;
     }

@@ -1,7 +1,9 @@
 package dev.attune.cli.migration;
 
 import dev.attune.api.apply.DesiredSettings;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.model.config.Coordinate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ final class EnvironmentBuilder {
     private final Map<Coordinate, byte[]> files = new HashMap<>();
     private final Map<Coordinate, String> paths = new HashMap<>();
     private final Map<String, DesiredSettings> settings = new TreeMap<>();
+    private final List<CodedWarning> warnings = new ArrayList<>();
 
     EnvironmentBuilder(ImportOptions options, SourceFiles source) {
         this.options = options;
@@ -62,6 +65,10 @@ final class EnvironmentBuilder {
         source.note(note);
     }
 
+    void warn(CodedWarning warning) {
+        warnings.add(warning);
+    }
+
     void declareFormat(String application, String file, String format) {
         updateSettings(application, file, old -> old.withFormat(format));
     }
@@ -101,6 +108,7 @@ final class EnvironmentBuilder {
                 source.skipped(),
                 source.notes(),
                 paths,
-                source.refused());
+                source.refused(),
+                warnings);
     }
 }

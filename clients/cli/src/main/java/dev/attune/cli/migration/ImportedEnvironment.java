@@ -2,6 +2,7 @@ package dev.attune.cli.migration;
 
 import dev.attune.api.apply.DesiredSettings;
 import dev.attune.api.settings.EnvironmentSettingsRequest;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.model.config.Coordinate;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,7 +31,18 @@ public record ImportedEnvironment(
         List<SkippedFile> skipped,
         List<String> notes,
         Map<Coordinate, String> origins,
-        List<SkippedFile> refused) {
+        List<SkippedFile> refused,
+        List<CodedWarning> warnings) {
+
+    /** Creates an environment that was not read from a source. */
+    public ImportedEnvironment(
+            String from,
+            Map<Coordinate, byte[]> files,
+            @Nullable Map<String, DesiredSettings> settings,
+            @Nullable EnvironmentSettingsRequest rules) {
+        this(from, files, settings, rules, List.of(), List.of(), Map.of(), List.of(), List.of());
+    }
+
     public ImportedEnvironment {
         files = Collections.unmodifiableMap(new LinkedHashMap<>(files));
         settings = settings == null ? null : Map.copyOf(settings);
@@ -38,6 +50,7 @@ public record ImportedEnvironment(
         notes = List.copyOf(notes);
         origins = Map.copyOf(origins);
         refused = List.copyOf(refused);
+        warnings = List.copyOf(warnings);
     }
 
     /** Returns a copy in which the files without a schema keep the schema that they have in the target environment. */
@@ -45,7 +58,7 @@ public record ImportedEnvironment(
         if (settings == null) return this;
         Map<String, DesiredSettings> kept = new LinkedHashMap<>(settings);
         kept.replaceAll((file, own) -> own.withoutSchemaRemoval());
-        return new ImportedEnvironment(from, files, kept, rules, skipped, notes, origins, refused);
+        return new ImportedEnvironment(from, files, kept, rules, skipped, notes, origins, refused, warnings);
     }
 
     /** Returns whether the source has this path, or a folder above it, although it was not imported. */

@@ -1,6 +1,7 @@
 package dev.attune.cli.migration;
 
 import dev.attune.api.apply.DesiredSettings;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.migration.SpringNames.Parts;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
@@ -122,8 +123,8 @@ final class SpringRepository implements SourceSystem.Reader {
         Set<String> chosen = new TreeSet<>(options.profiles());
         if (chosen.isEmpty() || !options.onlyGivenProfiles()) chosen.add(own);
         else if (!chosen.contains(own) && hasFiles.test(own))
-            builder.note("warning: profile " + own + " is left out unless you add --profile " + own
-                    + ". From compatibility level 5, it is always imported.");
+            builder.warn(WarningCode.PROFILE_LEFT_OUT.with("profile " + own + " is left out unless you add --profile "
+                    + own + ". From compatibility level 5, it is always imported."));
         return chosen;
     }
 

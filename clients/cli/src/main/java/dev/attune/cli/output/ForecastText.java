@@ -2,35 +2,87 @@ package dev.attune.cli.output;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.model.config.ChangeForecast;
+import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Formats the vote of a dry run for people. */
 public final class ForecastText {
     private ForecastText() {}
 
-    /** Returns the summary, one line for each key, and the gaps. The warnings come last, where a long output ends. */
-    public static String describe(VoteResponse vote) {
+    /** Returns the summary, one line for each key, and the warnings that are new to the log. They come last, where a long output ends. */
+    public static String describe(VoteResponse vote, WarningLog log) {
+        List<String> lines = new ArrayList<>(List.of(vote.summary()));
+        describeKeys(vote).forEach((key, line) -> {
+            if (findCode(key).isEmpty()) lines.add("  " + line);
+        });
+        for (CodedWarning each : listWarnings(vote)) if (log.record(each)) lines.add("  " + WarningLog.describe(each));
+        return lines.stream().map(SafeText::line).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns all warnings of a vote. */
+    public static List<CodedWarning> listWarnings(VoteResponse vote) {
+        Set<CodedWarning> all = new LinkedHashSet<>(findKeyWarnings(vote).values());
+        all.addAll(listGaps(vote));
+        all.addAll(ApiValues.orEmpty(vote.codedWarnings()));
+        return List.copyOf(all);
+    }
+
+    /** Returns the gaps of a vote with their codes. */
+    public static List<CodedWarning> listGaps(VoteResponse vote) {
+        return ApiValues.orEmpty(vote.gaps()).stream()
+                .map(each -> CodedWarning.find(vote.codedWarnings(), each))
+                .toList();
+    }
+
+    /** Returns the rows of the forecast that have a warning. */
+    public static Map<VoteResponse.Key, CodedWarning> findKeyWarnings(VoteResponse vote) {
+        Map<VoteResponse.Key, CodedWarning> found = new LinkedHashMap<>();
+        describeKeys(vote).forEach((key, line) -> findCode(key).ifPresent(code -> found.put(key, code.with(line))));
+        return found;
+    }
+
+    private static Optional<WarningCode> findCode(VoteResponse.Key key) {
+        if (!key.warning())
+            return Optional.of(WarningCode.KEY_NOT_CHECKED)
+                    .filter(code -> key.detail().startsWith(KeyStatus.NOT_VALIDATED));
+        return Optional.of(
+                switch (key.effect()) {
+                    case VoteResponse.UNCHECKED -> WarningCode.KEY_NOT_CHECKED;
+                    case "not_read" -> WarningCode.KEY_NOT_READ;
+                    default ->
+                        key.detail().startsWith(ChangeForecast.REMOVED_BUT_READ)
+                                ? WarningCode.KEY_REMOVED
+                                : WarningCode.KEY_DEPRECATED;
+                });
+    }
+
+    private static Map<VoteResponse.Key, String> describeKeys(VoteResponse vote) {
         List<VoteResponse.Key> keys = ApiValues.orEmpty(vote.forecast());
         Map<List<String>, Long> rows =
                 keys.stream().collect(Collectors.groupingBy(ForecastText::identify, Collectors.counting()));
         boolean severalApplications =
                 keys.stream().map(VoteResponse.Key::application).distinct().count() > 1;
-        List<String> lines = new ArrayList<>(List.of(vote.summary()));
-        List<String> warnings = new ArrayList<>();
-        for (VoteResponse.Key each : keys) {
-            String line = (severalApplications ? each.application() + ": " : "") + each.key() + ": "
-                    + KeyEffectText.describe(each.effect())
-                    + (rows.getOrDefault(identify(each), 1L) > 1 ? " on " + each.instances() + " of the instances" : "")
-                    + (each.detail().isEmpty() ? "" : " (" + each.detail() + ")");
-            if (each.warning()) warnings.add(line);
-            else lines.add("  " + line);
-        }
-        warnings.addAll(ApiValues.orEmpty(vote.gaps()));
-        warnings.forEach(each -> lines.add("  warning: " + each));
-        return lines.stream().map(SafeText::line).collect(Collectors.joining("\n"));
+        Map<VoteResponse.Key, String> lines = new LinkedHashMap<>();
+        for (VoteResponse.Key each : keys)
+            lines.put(
+                    each,
+                    (severalApplications ? each.application() + ": " : "") + each.key() + ": "
+                            + KeyEffectText.describe(each.effect())
+                            + (rows.getOrDefault(identify(each), 1L) > 1
+                                    ? " on " + each.instances() + " of the instances"
+                                    : "")
+                            + (each.detail().isEmpty() ? "" : " (" + each.detail() + ")"));
+        return lines;
     }
 
     private static List<String> identify(VoteResponse.Key row) {

@@ -6,10 +6,11 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
-import org.eclipse.jgit.api.errors.JGitInternalException;
+import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Ref;
@@ -67,36 +68,48 @@ public final class CommitAncestry implements AutoCloseable {
         }
     }
 
+    /** Returns whether another commit is known to be an ancestor of this one. */
+    public boolean follows(AppliedCommit other) throws IOException {
+        if (describe(null).ancestors().contains(other.id())) return true;
+        ObjectId id = ObjectId.fromString(other.id());
+        if (!repository.getObjectDatabase().has(id)) return false;
+        try (RevWalk walk = new RevWalk(repository)) {
+            return walk.isMergedInto(walk.parseCommit(id), walk.parseCommit(head));
+        } catch (MissingObjectException e) {
+            return false;
+        }
+    }
+
     /**
-     * Returns whether a branch ends with the commit. This asks the origin, because a CI job moves the branches of its clone to the commit that it
-     * runs for. Returns false if the origin does not respond.
+     * Returns the commit that a branch ends with. This asks the origin, because a CI job moves the branches of its clone to the commit that it
+     * runs for. Returns nothing if the origin does not respond.
      *
      * @param branch empty for the origin's default branch
      */
-    public boolean isNewestOf(String branch, Map<String, String> environment) throws IOException {
+    public Optional<String> findNewestOf(String branch, Map<String, String> environment) throws IOException {
         // The clone of a URL has just fetched its branch.
-        if (repository.isBare()) return true;
+        if (repository.isBare()) return Optional.of(head.getName());
         String origin = repository.getConfig().getString("remote", "origin", "url");
         if (origin == null) {
             String local = branch.isEmpty() ? findBranch() : branch;
-            return Repository.isValidRefName(local) && pointsToCommit(repository.exactRef(local));
+            return Repository.isValidRefName(local) ? findCommit(repository.exactRef(local)) : Optional.empty();
         }
-        GitRemote remote = new GitRemote(
-                origin, Path.of(environment.getOrDefault("HOME", System.getProperty("user.home"))), environment);
         try {
-            return pointsToCommit(Git.wrap(repository)
+            GitRemote remote = new GitRemote(
+                    origin, Path.of(environment.getOrDefault("HOME", System.getProperty("user.home"))), environment);
+            return findCommit(Git.wrap(repository)
                     .lsRemote()
                     .setTransportConfigCallback(transport -> remote.configure(transport, repository))
                     .setTimeout(TIMEOUT_SECONDS)
                     .callAsMap()
                     .get(branch.isEmpty() ? Constants.HEAD : branch));
-        } catch (GitAPIException | JGitInternalException e) {
-            return false;
+        } catch (GitAPIException | RuntimeException e) {
+            return Optional.empty();
         }
     }
 
-    private boolean pointsToCommit(@Nullable Ref branch) {
-        return branch != null && head.equals(branch.getObjectId());
+    private static Optional<String> findCommit(@Nullable Ref branch) {
+        return Optional.ofNullable(branch).map(Ref::getObjectId).map(ObjectId::getName);
     }
 
     @Override

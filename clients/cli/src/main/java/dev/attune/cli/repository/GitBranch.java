@@ -114,7 +114,7 @@ public final class GitBranch implements AutoCloseable {
 
     /** Returns the history of a folder, which is empty or ends with a slash. */
     public GitHistory history(Commit commit, String folder) {
-        return new GitHistory(clone.getDirectory().toPath(), commit, folder);
+        return new GitHistory(clone.getDirectory().toPath(), commit, folder, false);
     }
 
     /** Returns the files of a commit. */

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory the Git directory
  * @param folder the path of the source in the repository; empty, or with a trailing slash
+ * @param modified whether the files may differ from the commit, as after {@code envsubst}
  */
-public record GitHistory(Path directory, GitBranch.Commit head, String folder) {
+public record GitHistory(Path directory, GitBranch.Commit head, String folder, boolean modified) {
     private static final Pattern COAUTHOR = Pattern.compile("(?im)^Co-authored-by:(.+)$");
 
     /**
@@ -51,6 +52,13 @@ public record GitHistory(Path directory, GitBranch.Commit head, String folder) {
                 new FileRepositoryBuilder().setGitDir(directory.toFile()).build()) {
             Search search = new Search(repository, path -> path.startsWith(folder) && endsWithAny(path, files));
             Authors found = search.run(head.id(), after);
+            if (modified && !search.editedAfterBase) {
+                // The job has made the difference, from inputs that may be anywhere in the repository.
+                Map<String, String> commits =
+                        new Search(repository, path -> true).run(head.id(), Optional.empty()).commits;
+                if (after.isEmpty()) found.commits.forEach(commits::putIfAbsent);
+                return new Authors(commits, found.shallow);
+            }
             // The files may be behind a symbolic link, or in an archive.
             return found.commits.isEmpty() ? new Search(repository, path -> true).run(head.id(), after) : found;
         }
@@ -68,6 +76,7 @@ public record GitHistory(Path directory, GitBranch.Commit head, String folder) {
         private final Set<ObjectId> boundary;
         private final Map<String, String> authors = new LinkedHashMap<>();
         private boolean shallow;
+        private boolean editedAfterBase;
 
         Search(Repository repository, Predicate<String> paths) throws IOException {
             this.repository = repository;
@@ -80,6 +89,7 @@ public record GitHistory(Path directory, GitBranch.Commit head, String folder) {
             ObjectId base = after.map(ObjectId::fromString).orElse(null);
             if (base != null && repository.getObjectDatabase().has(base)) addRange(newest, base);
             else shallow = !boundary.isEmpty();
+            editedAfterBase = !authors.isEmpty();
             try (RevWalk mainline = new RevWalk(repository)) {
                 mainline.setFirstParent(true);
                 mainline.markStart(mainline.parseCommit(newest));

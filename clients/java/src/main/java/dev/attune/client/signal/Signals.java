@@ -44,6 +44,7 @@ public final class Signals {
     private final CopyOnWriteArrayList<SignalSource> sources = new CopyOnWriteArrayList<>();
     private final ArrayBlockingQueue<LogLine> lines = new ArrayBlockingQueue<>(LINES_MAX);
     private final AtomicLong dropped = new AtomicLong();
+    private final AtomicBoolean full = new AtomicBoolean();
     private final AtomicBoolean collecting = new AtomicBoolean();
     private final AtomicLong nextNanos = new AtomicLong(Long.MIN_VALUE);
 
@@ -83,7 +84,7 @@ public final class Signals {
     /** Registers a gauge that calls {@code level} for each report. Replaces a gauge with the same name and labels. */
     public void gauge(String name, DoubleSupplier level, String... labels) {
         Id id = new Id(MetricNames.metric(name, "", false), labels(labels));
-        if (meters.size() < METERS_MAX || meters.containsKey(id)) meters.put(id, level);
+        if (hasRoomFor(id)) meters.put(id, level);
     }
 
     /** Adds the measurements of another library to each report. Returns a {@code Runnable} that removes the source. */
@@ -119,8 +120,17 @@ public final class Signals {
         return dropped.get();
     }
 
+    private boolean hasRoomFor(Id id) {
+        if (meters.size() < METERS_MAX || meters.containsKey(id)) return true;
+        if (!full.getAndSet(true))
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    id.name + " and all later meters are not reported: the limit is " + METERS_MAX);
+        return false;
+    }
+
     private <T> T meter(Id id, Class<T> type, T made) {
-        if (meters.size() >= METERS_MAX && !meters.containsKey(id)) return made;
+        if (!hasRoomFor(id)) return made;
         Object present = meters.putIfAbsent(id, made);
         if (present == null) return made;
         if (type.isInstance(present)) return type.cast(present);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param retry whether to try a change again that was rejected or rolled back
  * @param rollout the rollout that the approvals are to cover; null for the default
  * @param besideRollouts true if the caller knows that the files are in rollouts, and will not queue the change behind them
+ * @param authors who wrote the commits, each as {@code Name <address>}. They may not approve the change
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SourceChangeRequest(
@@ -22,15 +23,29 @@ public record SourceChangeRequest(
         boolean retry,
         List<DesiredFile> files,
         @Nullable StartRolloutRequest rollout,
-        @Nullable Boolean besideRollouts) {
+        @Nullable Boolean besideRollouts,
+        @Nullable List<String> authors) {
     /** Creates a request for the default strategy. */
     public SourceChangeRequest(
             @Nullable String from, String message, boolean release, boolean retry, List<DesiredFile> files) {
         this(from, message, release, retry, files, null, null);
     }
 
+    /** Creates a request without authors. */
+    public SourceChangeRequest(
+            @Nullable String from,
+            String message,
+            boolean release,
+            boolean retry,
+            List<DesiredFile> files,
+            @Nullable StartRolloutRequest rollout,
+            @Nullable Boolean besideRollouts) {
+        this(from, message, release, retry, files, rollout, besideRollouts, null);
+    }
+
     public SourceChangeRequest {
         Objects.requireNonNull(message, "message");
         files = List.copyOf(files);
+        authors = authors == null ? null : List.copyOf(authors);
     }
 }

@@ -2,6 +2,7 @@ package dev.attune.api.apply;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.attune.api.warnings.CodedWarning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param forecast what each changed key would do, warnings first. Null from an earlier node
  * @param gaps one sentence for each group of instances or keys that the forecast does not cover, and for each tuned value that would be
  *     replaced. Null from an earlier node
+ * @param codedWarnings the gaps with their codes, and all other warnings except those of the forecast. Null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record VoteResponse(String outcome, String summary, @Nullable List<Key> forecast, @Nullable List<String> gaps) {
+public record VoteResponse(
+        String outcome,
+        String summary,
+        @Nullable List<Key> forecast,
+        @Nullable List<String> gaps,
+        @Nullable List<CodedWarning> codedWarnings) {
     /** The outcome if an instance has agreed and none objects. */
     public static final String ACCEPTED = "accepted";
 
@@ -42,6 +49,6 @@ public record VoteResponse(String outcome, String summary, @Nullable List<Key> f
 
     /** Creates a response without a forecast. */
     public VoteResponse(String outcome, String summary) {
-        this(outcome, summary, null, null);
+        this(outcome, summary, null, null, null);
     }
 }

@@ -11,7 +11,29 @@ public enum WarningCode {
     NODE_UNREACHABLE,
 
     // Contents and their sources
+    AUTHORS_INCOMPLETE,
+    CHECKOUT_MODIFIED,
+    CIPHER_NOT_DECRYPTED,
+    COMMIT_OLDER,
+    COMMIT_ORDER_UNKNOWN,
+    EMERGENCY_UNDONE,
+    GIT_UNREADABLE,
+    KEY_DEPRECATED,
+    KEY_NOT_CHECKED,
+    KEY_NOT_READ,
+    KEY_REMOVED,
+    NO_VOTE,
     NOT_CHECKED,
+    OVERRIDDEN,
+    PROFILE_LEFT_OUT,
+    SECRET_COPIED,
+    SECRET_EMPTY,
+    SECRET_IN_PLAINTEXT,
+    SETTINGS_WITHOUT_FILE,
+    STOPPED_VALUE,
+    TRUNCATED,
+    TUNED_VALUE,
+    TYPO,
     OTHER;
 
     /** Returns the code as users see it, such as {@code not-checked}. */

@@ -14,6 +14,12 @@ import java.util.regex.Pattern;
  * first, as {@code Commit ID} if its author has only merged.
  */
 public final class CommitAuthors {
+    /** The maximum number of authors that a change stores. */
+    public static final int AUTHORS_MAX = 500;
+
+    /** The maximum length of an author's name and address. */
+    public static final int LENGTH_MAX = 300;
+
     // A promotion joins the lines of a message with semicolons.
     private static final Pattern AUTHOR =
             Pattern.compile("(?m)(?:^|; )([^;<\\n]*?)(?: <([^<>\\n]*)>)?, commit \\p{XDigit}{40}");
@@ -36,12 +42,25 @@ public final class CommitAuthors {
         while (author.find()) {
             List<String> names = authors.computeIfAbsent(author.group(1), name -> new ArrayList<>(List.of(name)));
             String address = author.group(2);
-            if (address == null) continue;
-            names.addAll(List.of(address, toLocalPart(address)));
-            Matcher account = PRIVATE_ADDRESS.matcher(address);
-            if (account.matches()) names.addAll(List.of(account.group(1), account.group(1) + ANY_DOMAIN));
+            if (address != null) names.addAll(listNamesOfAddress(address));
         }
         return authors;
+    }
+
+    /** Returns what an author, given as {@code Name <address>} or as a name, may be called as a user. */
+    public static List<String> listNames(String author) {
+        int start = author.lastIndexOf('<');
+        if (start < 0 || !author.endsWith(">")) return List.of(author);
+        List<String> names = listNamesOfAddress(author.substring(start + 1, author.length() - 1));
+        names.add(author.substring(0, start).strip());
+        return names;
+    }
+
+    private static List<String> listNamesOfAddress(String address) {
+        List<String> names = new ArrayList<>(List.of(address, toLocalPart(address)));
+        Matcher account = PRIVATE_ADDRESS.matcher(address);
+        if (account.matches()) names.addAll(List.of(account.group(1), account.group(1) + ANY_DOMAIN));
+        return names;
     }
 
     /** Returns whether a name from {@link #find}, or that of a caller, means this user. */

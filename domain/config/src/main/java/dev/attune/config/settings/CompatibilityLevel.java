@@ -104,6 +104,13 @@ public record CompatibilityLevel(int number) {
         EVERY_PROBLEM_COUNTS(
                 6,
                 "attune cluster doctor also fails for problems of applications, channels, rollouts and background tasks."),
+        EVERY_WARNING_COUNTS(6, "--fail-on-warning fails on every warning that --accept-warning does not name."),
+        CHECKOUTS_KEEP_COMMIT(
+                6,
+                "apply checks the authors and the order of a modified checkout, and refuses a commit that its branch has left behind."),
+        ALL_AUTHORS_COUNT(
+                6,
+                "An author cannot approve a change that has many authors, or the promotion of a value that is over 50 releases old."),
         ;
 
         private final int since;

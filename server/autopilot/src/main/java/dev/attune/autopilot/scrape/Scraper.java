@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +43,8 @@ public final class Scraper {
     private final ScrapeClient client;
     private final MemoryPool memory;
     private final Set<ScrapeTarget> inProgress = ConcurrentHashMap.newKeySet();
+    // The applications whose skipped lines were logged.
+    private final Set<SignalScope> incomplete = new HashSet<>();
     private final Map<ScrapeTarget, Long> dueNanos = new HashMap<>();
     private int skipped;
 
@@ -129,13 +132,24 @@ public final class Scraper {
         return false;
     }
 
+    private synchronized void logSkipped(ScrapeTarget target, int lines) {
+        if (incomplete.add(target.scope()))
+            LOG.warn(
+                    "event=scrape-incomplete target={} skippedLines={} samplesMax={}",
+                    target.address(),
+                    lines,
+                    SAMPLES_MAX);
+    }
+
     // One response at a time, because its measurements take many times its size.
     private synchronized CompletableFuture<IngestResult> take(
             ScrapeTarget target, @Nullable String page, @Nullable Throwable failure, Reservation held) {
         List<Measurement> measurements = new ArrayList<>();
-        if (page != null)
-            measurements.addAll(PrometheusText.read(page, SAMPLES_MAX).measurements());
-        else LOG.debug("event=scrape-failed target={}", target.address(), failure);
+        if (page != null) {
+            PrometheusText.Page read = PrometheusText.read(page, SAMPLES_MAX);
+            measurements.addAll(read.measurements());
+            if (read.malformed() > 0) logSkipped(target, read.malformed());
+        } else LOG.debug("event=scrape-failed target={}", target.address(), failure);
         measurements.add(Measurement.now("up", Map.of(), Measurement.Gauge.of(page == null ? 0 : 1)));
         SignalOrigin source =
                 new SignalOrigin(target.scope(), target.instance(), Collections.emptySortedMap(), "scrape");

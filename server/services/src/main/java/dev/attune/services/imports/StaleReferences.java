@@ -2,9 +2,11 @@ package dev.attune.services.imports;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.resolve.References;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
@@ -35,6 +37,8 @@ public final class StaleReferences {
             stale = new Transactions(store).read(ReadLevel.STALE, view -> find(view, file, before, after));
         } catch (AttuneException e) {
             // The release is committed, so the request must not fail.
+            RequestWarnings.add(
+                    WarningCode.NOT_CHECKED, "References to an earlier secret of " + file + " were not checked.");
             return Optional.empty();
         }
         if (stale.isEmpty()) return Optional.empty();

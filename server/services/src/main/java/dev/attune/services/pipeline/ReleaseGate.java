@@ -213,12 +213,15 @@ public final class ReleaseGate {
 
         /** Returns what the author of a rollback must know, such as the secrets that it changes. */
         public Optional<String> describeRollback() {
-            return Stream.concat(
+            List<String> all = Stream.concat(
                             warnings.stream(),
                             plan.files().stream().flatMap(each -> each.resolved().describeRestoredSecrets().stream()))
+                    .toList();
+            String rest = all.size() > WARNINGS_MAX ? " More such warnings are omitted." : "";
+            return all.stream()
                     .limit(WARNINGS_MAX)
                     .reduce((one, other) -> one + " " + other)
-                    .map(text -> text.replaceAll("[^ -~]", "?"));
+                    .map(text -> text.replaceAll("[^ -~]", "?") + rest);
         }
 
         /** Returns the slowest of the rollout policies that name a changed key. */

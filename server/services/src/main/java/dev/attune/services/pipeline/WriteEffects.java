@@ -1,5 +1,7 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.layers.KeySet;
@@ -61,25 +63,39 @@ public final class WriteEffects {
     }
 
     private Optional<String> describe(List<FileMove> moves, List<KeyEdit> named, ReadLevel level) {
-        List<String> warnings;
+        return join(find(moves, named, level, WARNINGS_MAX));
+    }
+
+    /** Returns the warnings for the moves of a dry run. */
+    public List<CodedWarning> preview(List<FileMove> moves) {
+        return find(moves, List.of(), ReadLevel.LINEARIZABLE, Integer.MAX_VALUE);
+    }
+
+    private List<CodedWarning> find(List<FileMove> moves, List<KeyEdit> named, ReadLevel level, int enough) {
         try {
-            warnings = transactions.read(level, view -> listWarnings(view, moves, named));
+            return transactions.read(level, view -> listWarnings(view, moves, named, enough));
         } catch (AttuneException e) {
-            return Optional.of("Overlays, canary rules and tuned keys could not be compared with this write.");
+            return List.of(WarningCode.NOT_CHECKED.with(
+                    "Overlays, canary rules and tuned keys could not be compared with this write."));
         }
+    }
+
+    /** Returns the first warnings as one text in ASCII. */
+    public static Optional<String> join(List<CodedWarning> warnings) {
         return warnings.stream()
+                .map(CodedWarning::message)
                 .limit(WARNINGS_MAX)
                 .reduce((one, other) -> one + " " + other)
                 .map(text -> text.replaceAll("[^ -~]", "?")
                         + (warnings.size() > WARNINGS_MAX ? " More such warnings are omitted." : ""));
     }
 
-    private List<String> listWarnings(StoreView view, List<FileMove> moves, List<KeyEdit> named) {
+    private List<CodedWarning> listWarnings(StoreView view, List<FileMove> moves, List<KeyEdit> named, int enough) {
         Map<Coordinate, FileMove> byFile = moves.stream().collect(Collectors.toMap(FileMove::file, each -> each));
         MissedVersionFinder finder = new MissedVersionFinder(instances, store.compatibilityLevel());
-        List<String> warnings = new ArrayList<>();
+        List<CodedWarning> warnings = new ArrayList<>();
         for (FileMove move : moves) {
-            if (move.before() == 0 || move.after() == 0 || warnings.size() > WARNINGS_MAX) continue;
+            if (move.before() == 0 || move.after() == 0 || warnings.size() > enough) continue;
             FileSnapshot snapshot = FileSnapshot.read(view, cache, move.file());
             // The new release of a canary rule is not meant for the other instances.
             if (snapshot.current() == 0
@@ -88,14 +104,18 @@ public final class WriteEffects {
             boolean suggest = !named.isEmpty() && moves.size() == 1;
             for (MissedVersion each : finder.find(snapshot, move, byFile, named)) {
                 boolean overlay = each.rule().isEmpty();
-                warnings.add(each.describe() + (suggest && overlay ? " To include overlays, use --all-overlays." : ""));
+                warnings.add(WarningCode.OVERRIDDEN.with(
+                        each.describe() + (suggest && overlay ? " To include overlays, use --all-overlays." : "")));
                 if (overlay) suggest = false;
             }
             for (DeclaredValues.Replacement each : declared.listReplaced(
                     snapshot,
                     move.before(),
                     () -> snapshot.readRelease(move.after()).release().text(),
-                    KeySet.of(named))) describeTuning(snapshot, each).ifPresent(warnings::add);
+                    KeySet.of(named)))
+                describeTuning(snapshot, each)
+                        .map(WarningCode.TUNED_VALUE::with)
+                        .ifPresent(warnings::add);
         }
         return warnings;
     }

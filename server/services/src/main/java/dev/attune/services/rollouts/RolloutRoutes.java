@@ -196,7 +196,7 @@ public final class RolloutRoutes implements Routes {
         rollout.targets().forEach((instance, target) -> {
             boolean wanted = target.revision() > since
                     && (only.isEmpty() || only.get() == target.progress().state());
-            if (wanted && targets.size() < limit) targets.add(RolloutJson.toTarget(instance, target.progress()));
+            if (wanted && targets.size() <= limit) targets.add(RolloutJson.toTarget(instance, target.progress()));
         });
         var notAsked = silent.value().stream()
                 .limit(limit)
@@ -206,10 +206,11 @@ public final class RolloutRoutes implements Routes {
                 200,
                 new RolloutInstanceList(
                         rollout.targets().size(),
-                        targets,
+                        targets.stream().limit(limit).toList(),
                         newest(rollout),
                         since > 0 ? null : notAsked,
-                        InstanceJson.toUnreachable(silent)));
+                        InstanceJson.toUnreachable(silent),
+                        targets.size() > limit || silent.value().size() > limit ? true : null));
     }
 
     private FleetView<Set<InstanceRef>> silent(Principal caller, Rollout rollout, long since) {

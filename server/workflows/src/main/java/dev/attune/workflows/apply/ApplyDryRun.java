@@ -6,10 +6,13 @@ import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.ValidChange;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
@@ -25,6 +28,7 @@ import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.WriteEffects;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.settings.SettingsService;
@@ -35,6 +39,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Releases changes into a {@link DryRunKeyspace}, and so applies every check of a real release. One step runs at a time. */
 final class ApplyDryRun {
@@ -53,7 +58,7 @@ final class ApplyDryRun {
     private final List<FileProblem> problems = new ArrayList<>();
     private final List<FileMove> moves = new ArrayList<>();
     private final Set<String> conditions = new LinkedHashSet<>();
-    private final List<String> emptySecrets = new ArrayList<>();
+    private final List<CodedWarning> emptySecrets = new ArrayList<>();
 
     ApplyDryRun(
             DryRunKeyspace keyspace,
@@ -73,24 +78,32 @@ final class ApplyDryRun {
     }
 
     DryRunResponse run(List<List<DesiredFile>> changes) {
+        releaseAll(changes);
+        return new DryRunResponse(valid, problems, null, null, ApiValues.emptyToNull(RequestWarnings.drain()));
+    }
+
+    /** Works like {@link #run}, but leaves the warnings with the request. */
+    void releaseAll(List<List<DesiredFile>> changes) {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
         preparer.findObsoleteRollouts(changes.stream().flatMap(List::stream).toList());
         for (List<DesiredFile> each : changes) check(each, source.selectRules(rules, each));
-        return new DryRunResponse(valid, problems, null, null);
     }
 
     /** Works like {@link #run}, and adds what only a release would otherwise report. */
     DryRunResponse preview(List<List<DesiredFile>> changes) {
-        run(changes);
+        releaseAll(changes);
+        List<CodedWarning> effects = pipeline.effects().preview(moves);
         return new DryRunResponse(
                 valid,
                 problems,
-                pipeline.effects().describe(moves).map(List::of).orElse(null),
-                ApiValues.emptyToNull(List.copyOf(conditions)));
+                WriteEffects.join(effects).map(List::of).orElse(null),
+                ApiValues.emptyToNull(List.copyOf(conditions)),
+                ApiValues.emptyToNull(Stream.concat(effects.stream(), RequestWarnings.drain().stream())
+                        .toList()));
     }
 
     /** Returns a warning for each secret that the valid files would release without a value. */
-    List<String> describeEmptySecrets() {
+    List<CodedWarning> describeEmptySecrets() {
         return emptySecrets;
     }
 
@@ -172,7 +185,8 @@ final class ApplyDryRun {
         moves.addAll(checked.listMoves());
         for (PreparedFile each : files)
             each.listEmptySecrets()
-                    .forEach(key -> emptySecrets.add("the secret " + key + " of " + each.file() + " would be empty"));
+                    .forEach(key -> emptySecrets.add(WarningCode.SECRET_EMPTY.with(
+                            "the secret " + key + " of " + each.file() + " would be empty")));
         valid.add(new ValidChange(
                 files.stream().map(each -> each.desired().path()).toList(),
                 result.policy().map(PolicyRollout::policy).orElse("")));

@@ -24,6 +24,7 @@ import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
 import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.api.transfer.ImportCheckResponse;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
@@ -166,17 +167,24 @@ public final class ApplyService {
         ReadLevel level = catchUp(source);
         FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
         preparer.findObsoleteRollouts(request.files());
-        return new DriftResponse(request.files().stream()
+        List<CodedWarning> warnings = new ArrayList<>();
+        List<FileDrift> files = request.files().stream()
                 .map(desired -> {
                     Coordinate file = source.file(desired.path());
-                    return compareFile(preparer, file, desired, level, diffBytes)
+                    return compareFile(preparer, file, desired, level, diffBytes, warnings)
                             .withRollouts(preparer.describeRollouts(file));
                 })
-                .toList());
+                .toList();
+        return new DriftResponse(files, ApiValues.emptyToNull(warnings));
     }
 
     private FileDrift compareFile(
-            FilePreparer preparer, Coordinate address, DesiredFile desired, ReadLevel level, AtomicLong diffBytes) {
+            FilePreparer preparer,
+            Coordinate address,
+            DesiredFile desired,
+            ReadLevel level,
+            AtomicLong diffBytes,
+            List<CodedWarning> warnings) {
         try {
             PreparedFile file = preparer.prepare(desired);
             if (!file.needsRelease())
@@ -188,7 +196,10 @@ public final class ApplyService {
                     && diffBytes.addAndGet((long) file.current().size()
                                     + file.content().size())
                             <= DIFF_BYTES_MAX;
-            return file.toDrift(withContents, declared.adoptsTunedValue(address, FilePreparer.decode(desired), level));
+            return file.toDrift(
+                    withContents,
+                    declared.adoptsTunedValue(address, FilePreparer.decode(desired), level),
+                    each -> warnings.add(each.about(desired.path())));
         } catch (RuntimeException failure) {
             String problem = FilePreparer.describeRefusal(address, failure);
             return new FileDrift(
@@ -258,7 +269,7 @@ public final class ApplyService {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
         ReadLevel level = catchUp(source);
         ApplyDryRun dryRun = startDryRun(caller, source, request, level);
-        dryRun.run(request.changes());
+        dryRun.releaseAll(request.changes());
         List<Operation> writes = dryRun.listWrites();
         long revision = Math.max(1, level.minRevision());
         DryRunVote vote = rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE

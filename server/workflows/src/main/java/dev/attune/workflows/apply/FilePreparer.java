@@ -7,6 +7,8 @@ import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DesiredSettings;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.SourceRollout;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -322,14 +324,19 @@ final class FilePreparer {
 
     private PreparedFile.Effects findEffectsOfDeletion(PreparedFile file, Format format) {
         if (!file.source().equals(source.name())) return PreparedFile.Effects.NONE;
-        return new PreparedFile.Effects(checkStopped(file, format).stream().toList(), List.of(), List.of());
+        return new PreparedFile.Effects(
+                checkStopped(file, format).map(WarningCode.STOPPED_VALUE::with).stream()
+                        .toList(),
+                List.of(),
+                List.of());
     }
 
     /** Fails if the content undoes an emergency release or repeats a stopped value without permission. A file without an origin is only being validated. */
     private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
-        List<String> warnings = new ArrayList<>();
+        List<CodedWarning> warnings = new ArrayList<>();
         // A stopped value is named first, because it is the likely cause of the rollback.
-        if (file.desired().origin() != null) checkStopped(file, format).ifPresent(warnings::add);
+        if (file.desired().origin() != null)
+            checkStopped(file, format).map(WarningCode.STOPPED_VALUE::with).ifPresent(warnings::add);
         EmergencyValues emergency = emergencies.get(file.file());
         if (emergency != null && file.desired().origin() != null)
             emergency
@@ -339,10 +346,12 @@ final class FilePreparer {
                             file.content(),
                             ApiValues.orEmpty(file.desired().undoEmergency()),
                             pipeline.compatibilityLevel())
+                    .map(WarningCode.EMERGENCY_UNDONE::with)
                     .ifPresent(warnings::add);
-        transfer.describeUnset().ifPresent(warnings::add);
+        transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
-            warnings.add("copies secrets of " + from + ": " + String.join(", ", transfer.copied()));
+            warnings.add(WarningCode.SECRET_COPIED.with(
+                    "copies secrets of " + from + ": " + String.join(", ", transfer.copied())));
         return PreparedFile.Effects.of(warnings, transfer);
     }
 

@@ -5,6 +5,8 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileDrift;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.edit.ForeignCiphers;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A desired file with encrypted secrets, together with what is stored.
@@ -57,10 +60,10 @@ record PreparedFile(
      *
      * @param copiedSecrets the secrets whose values come from another environment
      */
-    record Effects(List<String> warnings, List<String> copiedSecrets, List<String> unsetSecrets) {
+    record Effects(List<CodedWarning> warnings, List<String> copiedSecrets, List<String> unsetSecrets) {
         static final Effects NONE = new Effects(List.of(), List.of(), List.of());
 
-        static Effects of(List<String> warnings, SecretTransfer transfer) {
+        static Effects of(List<CodedWarning> warnings, SecretTransfer transfer) {
             return new Effects(
                     warnings, transfer.copied(), List.copyOf(transfer.unset().keySet()));
         }
@@ -165,39 +168,42 @@ record PreparedFile(
     }
 
     /** Returns a warning if the source has a secret in plaintext, or names one that has no value yet; otherwise an empty string. */
-    private String warnOfSecrets() {
+    private Optional<CodedWarning> warnOfSecrets() {
         Bytes given = FilePreparer.decode(desired);
-        Optional<String> warning = Optional.empty();
+        Optional<CodedWarning> warning = Optional.empty();
         try {
             if (state == DriftState.NEW && NamedSecrets.mayOccurIn(given))
                 warning = NamedSecrets.list(parse(given)).stream()
                         .findFirst()
                         .map(key -> "the secret " + key + " is empty until you run: attune set " + file + " " + key
-                                + " -f -");
+                                + " -f -")
+                        .map(WarningCode.SECRET_EMPTY::with);
             else if (state != DriftState.DELETED && SecretSyntax.mayHaveEncrypted(current))
                 warning = new SecretComparison(parse(current), parse(given))
                         .findPlaintext().stream()
                                 .findFirst()
                                 .map(key -> "the source has the secret " + key
                                         + " in plaintext; to keep the value on the server, write only "
-                                        + SecretSyntax.MARK);
+                                        + SecretSyntax.MARK)
+                                .map(WarningCode.SECRET_IN_PLAINTEXT::with);
         } catch (InvalidDocumentException e) {
             // The format has changed, or the whole file is marked.
         }
-        return warning.orElse("");
+        return warning;
     }
 
     /** Returns what a reviewer must know, and the diff does not show. */
-    List<String> listWarnings() {
-        List<String> warnings = new ArrayList<>(effects.warnings);
+    List<CodedWarning> listWarnings() {
+        List<CodedWarning> warnings = new ArrayList<>(effects.warnings);
         ForeignCiphers ciphers = secrets.ciphers();
         String command = "attune set " + file + " KEY --secret -f -";
         if (needsRelease() && !ciphers.unset().isEmpty())
-            warnings.add("clients get the {cipher} value of " + String.join(", ", ciphers.unset())
-                    + " undecrypted, until you run: " + command);
+            warnings.add(WarningCode.CIPHER_NOT_DECRYPTED.with("clients get the {cipher} value of "
+                    + String.join(", ", ciphers.unset()) + " undecrypted, until you run: " + command));
         if (!ciphers.changed().isEmpty())
-            warnings.add("the source has a new {cipher} value for " + String.join(", ", ciphers.changed())
-                    + ", but the secret in Attune stays. To change it, run: " + command);
+            warnings.add(WarningCode.CIPHER_NOT_DECRYPTED.with(
+                    "the source has a new {cipher} value for " + String.join(", ", ciphers.changed())
+                            + ", but the secret in Attune stays. To change it, run: " + command));
         return warnings;
     }
 
@@ -216,9 +222,11 @@ record PreparedFile(
     }
 
     /** Returns the diff's two sides with masked secrets, unless they are binary or {@code withContents} is false. */
-    FileDrift toDrift(boolean withContents, boolean adoptsTunedValue) {
+    FileDrift toDrift(boolean withContents, boolean adoptsTunedValue, Consumer<CodedWarning> coded) {
         // There is nothing to release, but the file must be submitted for the value to be recorded.
-        if (adoptsTunedValue && !needsRelease())
+        if (adoptsTunedValue && !needsRelease()) {
+            CodedWarning adoption = WarningCode.TUNED_VALUE.with("a tuned value becomes the declared value");
+            coded.accept(adoption);
             return new FileDrift(
                     desired.path(),
                     DriftState.SAME.name(),
@@ -227,11 +235,16 @@ record PreparedFile(
                     source,
                     null,
                     null,
-                    "a tuned value becomes the declared value",
+                    adoption.message(),
                     null,
                     null);
-        String warning = ApiValues.emptyToNull(warnOfSecrets());
-        List<String> others = ApiValues.emptyToNull(listWarnings());
+        }
+        Optional<CodedWarning> ofSecrets = warnOfSecrets();
+        ofSecrets.ifPresent(coded);
+        listWarnings().forEach(coded);
+        String warning = ofSecrets.map(CodedWarning::message).orElse(null);
+        List<String> others = ApiValues.emptyToNull(
+                listWarnings().stream().map(CodedWarning::message).toList());
         if (!withContents || !needsRelease() || settings.formatOf(file.file()) == Format.BINARY)
             return new FileDrift(
                     desired.path(),

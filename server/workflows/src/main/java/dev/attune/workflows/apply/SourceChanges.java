@@ -2,11 +2,13 @@ package dev.attune.workflows.apply;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
+import dev.attune.config.change.CommitAuthors;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
@@ -17,6 +19,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.auth.UnknownAuthors;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
 import dev.attune.services.keyspace.ReadLevel;
@@ -64,7 +67,8 @@ final class SourceChanges {
         Change newest = matches.stream()
                 .flatMap(Optional::stream)
                 .max(Comparator.comparingLong(Change::createdMillis))
-                .orElseGet(() -> create(caller, source, prefix, addWarnings(message, files), files, rollout));
+                .orElseGet(() -> create(
+                        caller, source, prefix, addWarnings(message, files), files, rollout, listAuthors(request)));
         Change change = newest.state() == ChangeState.DRAFT
                 ? changes.submit(caller, source.environment(), newest.id())
                 : newest;
@@ -79,11 +83,23 @@ final class SourceChanges {
         return changes.release(caller, source.environment(), change.id()).map(released -> describe(released, false));
     }
 
+    private static List<String> listAuthors(SourceChangeRequest request) {
+        List<String> authors = ApiValues.orEmpty(request.authors());
+        if (authors.size() > CommitAuthors.AUTHORS_MAX
+                || authors.stream().anyMatch(each -> each.length() > CommitAuthors.LENGTH_MAX))
+            throw FileRequests.invalid("authors: too many or too long (expected: <= " + CommitAuthors.AUTHORS_MAX
+                    + ", each with <= " + CommitAuthors.LENGTH_MAX + " characters)");
+        return authors.stream()
+                .flatMap(each -> CommitAuthors.listNames(each).stream())
+                .distinct()
+                .toList();
+    }
+
     /** Reviewers must see what the diff does not show. */
     private static String addWarnings(String message, List<PreparedFile> files) {
         String warnings = files.stream()
                 .flatMap(each -> each.listWarnings().stream()
-                        .map(warning -> each.desired().path() + ": " + warning))
+                        .map(warning -> warning.about(each.desired().path()).message()))
                 .collect(Collectors.joining("\n"));
         return warnings.isEmpty()
                 ? message
@@ -119,7 +135,8 @@ final class SourceChanges {
             String prefix,
             String message,
             List<PreparedFile> files,
-            @Nullable StartRolloutRequest rollout) {
+            @Nullable StartRolloutRequest rollout,
+            List<String> authors) {
         List<Operation> records = new ArrayList<>();
         files.forEach(each -> each.planOwnership(source, caller).ifPresent(records::add));
         List<ChangeService.Text> texts = files.stream()
@@ -128,7 +145,7 @@ final class SourceChanges {
                 .toList();
         // Checked first, so that a refusal leaves no draft behind.
         ListLimit.requireRoom(store, records);
-        Change change = changes.create(caller, source.environment(), message, texts, rollout);
+        Change change = changes.create(caller, source.environment(), message, texts, rollout, authors);
         records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
         store.run(new Operation.Txn(List.of(), records, List.of()));
         return change;

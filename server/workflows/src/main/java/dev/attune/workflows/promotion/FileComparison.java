@@ -5,6 +5,8 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
@@ -292,7 +294,7 @@ final class FileComparison {
                 && !content.bytes().equals(current)) return skipFile(true, selection);
         FileEdit.PutEncrypted put =
                 encryptForTarget(content.format(), transfer.content(), planSettings(content, selection));
-        List<String> warnings = new ArrayList<>();
+        List<CodedWarning> warnings = new ArrayList<>();
         selection
                 .stopped
                 .checkRepeat(
@@ -301,6 +303,7 @@ final class FileComparison {
                         put.content(),
                         selection.undoEmergency,
                         selection.level)
+                .map(WarningCode.STOPPED_VALUE::with)
                 .ifPresent(warnings::add);
         if (selection.emergency != null)
             selection
@@ -311,11 +314,12 @@ final class FileComparison {
                             put.content(),
                             selection.undoEmergency,
                             selection.level)
+                    .map(WarningCode.EMERGENCY_UNDONE::with)
                     .ifPresent(warnings::add);
-        transfer.describeUnset().ifPresent(warnings::add);
+        transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
-            warnings.add(
-                    "copies secrets of " + source.file().environment() + ": " + String.join(", ", transfer.copied()));
+            warnings.add(WarningCode.SECRET_COPIED.with(
+                    "copies secrets of " + source.file().environment() + ": " + String.join(", ", transfer.copied())));
         return new Plan(describePlan(put, copied, skipped, warnings), put, transfer.copied());
     }
 
@@ -328,7 +332,7 @@ final class FileComparison {
             FileEdit.@Nullable PutEncrypted put,
             List<ComparedKey> copied,
             List<ComparedKey> skipped,
-            List<String> warnings) {
+            List<CodedWarning> warnings) {
         Coordinate file = target.file();
         return new PromoteResponse.File(
                 file.application(),
@@ -341,6 +345,8 @@ final class FileComparison {
                 put == null ? List.of() : listChangedLines(),
                 put == null ? null : TextFile.shown(put.content()),
                 put == null ? null : FileJson.encodeUnlessUtf8(put.content()),
+                ApiValues.emptyToNull(
+                        warnings.stream().map(CodedWarning::message).toList()),
                 ApiValues.emptyToNull(warnings));
     }
 

@@ -91,7 +91,7 @@ final class PromotionReleaser {
         return releaseNow(caller, plan, change.id(), request.rollout(), earlier.withdrawn);
     }
 
-    private EnvironmentSettings readRules(Principal caller, PromotionPlan plan) {
+    EnvironmentSettings readRules(Principal caller, PromotionPlan plan) {
         return settings.environment(caller, plan.scope().to())
                 .forApplications(plan.puts().stream()
                         .map(put -> put.file().application())

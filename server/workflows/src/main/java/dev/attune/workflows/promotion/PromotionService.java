@@ -9,6 +9,7 @@ import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.Change;
 import dev.attune.config.format.Format;
 import dev.attune.config.layers.KeySet;
@@ -17,6 +18,7 @@ import dev.attune.config.promotion.KeyPatterns;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.Json;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -216,13 +218,22 @@ public final class PromotionService {
             throw new AttuneException(
                     ErrorCode.NOT_FOUND,
                     "Neither environment has the key " + unmatched.iterator().next() + " in " + scope.file() + ".");
-        return new PromotionPlan(
-                scope,
-                plans,
-                origins.values().stream().distinct().toList(),
-                authors.toList(),
-                Digests.sha256(Bytes.utf8(basis.toString())),
-                earlier.describe());
+        return warnOfUnknownAuthors(
+                caller,
+                authors,
+                new PromotionPlan(
+                        scope,
+                        plans,
+                        origins.values().stream().distinct().toList(),
+                        authors.toList(),
+                        Digests.sha256(Bytes.utf8(basis.toString())),
+                        earlier.describe()));
+    }
+
+    private PromotionPlan warnOfUnknownAuthors(Principal caller, ReleaseAuthors authors, PromotionPlan plan) {
+        if (!authors.listGaps().isEmpty() && releaser.readRules(caller, plan).approvals() > 0)
+            authors.listGaps().forEach(each -> RequestWarnings.add(WarningCode.AUTHORS_INCOMPLETE, each));
+        return plan;
     }
 
     private FileComparison.Selection select(

@@ -6,6 +6,7 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyValue;
@@ -14,6 +15,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,18 +34,25 @@ final class ReleaseAuthors {
     /** Ends the message of a release that a change has made. */
     static final Pattern CHANGE_SUFFIX = Pattern.compile(" \\(change ([A-Za-z0-9]{1,32})\\)$");
 
-    private static final int RELEASES_MAX = 50;
+    private static final int RECENT_RELEASES = 50;
+    // For the older releases of all files together. Each counts with at least 1 KiB.
+    private static final long OLDER_BYTES_MAX = 32 << 20;
+    private static final int RELEASE_BYTES_MIN = 1 << 10;
 
     private final KeyspaceClient store;
     private final Set<String> names = new TreeSet<>();
     private final Set<String> readChanges = new HashSet<>();
     private final Map<String, List<String>> authorsByRelease = new HashMap<>();
+    private final List<String> gaps = new ArrayList<>();
+    private long olderBytesLeft;
 
     ReleaseAuthors(KeyspaceClient store) {
         this.store = store;
+        this.olderBytesLeft =
+                store.compatibilityLevel().enables(CompatibilityLevel.Behavior.ALL_AUTHORS_COUNT) ? OLDER_BYTES_MAX : 0;
     }
 
-    /** Returns the current release, and the recent ones that gave these keys their present values. */
+    /** Returns the current release, and the earlier ones that gave these keys their present values. */
     List<Release> findOrigins(Coordinate file, FileView current, List<String> keys) {
         Release newer = current.release();
         if (keys.isEmpty()) return List.of(newer);
@@ -51,9 +60,14 @@ final class ReleaseAuthors {
         Set<String> open = new HashSet<>(keys);
         NavigableMap<String, String> present = parse(file, current.format(), newer);
         long newest = newer.number();
-        for (long number = newest - 1; number > Math.max(0, newest - RELEASES_MAX) && !open.isEmpty(); number--) {
+        for (long number = newest - 1; number > 0 && !open.isEmpty(); number--) {
+            boolean recent = number > newest - RECENT_RELEASES;
+            if (!recent && olderBytesLeft <= 0) break;
             KeyValue stored =
                     store.one(FileKeys.release(file, number), ReadLevel.STALE).orElse(null);
+            if (!recent)
+                olderBytesLeft -= Math.max(
+                        RELEASE_BYTES_MIN, stored == null ? 0 : stored.value().size());
             if (stored == null) continue;
             Release older = StoredRelease.decode(stored).release();
             NavigableMap<String, String> before = parse(file, current.format(), older);
@@ -61,6 +75,9 @@ final class ReleaseAuthors {
             newer = older;
         }
         if (newer.number() == 1 && newest > 1 && !open.isEmpty()) origins.add(newer);
+        if (newer.number() > 1 && !open.isEmpty())
+            gaps.add("The author of " + Collections.min(open) + " in " + file
+                    + " is unknown, and may be able to approve: the search ended at release " + newer.number() + ".");
         return origins;
     }
 
@@ -94,6 +111,11 @@ final class ReleaseAuthors {
             if (result.after() != result.before())
                 authorsByRelease.put(change.file(environment, change.edits().get(i)) + " " + result.after(), authors);
         }
+    }
+
+    /** Returns a sentence for each file with a value whose release is too old to find. */
+    List<String> listGaps() {
+        return gaps;
     }
 
     List<String> toList() {

@@ -4,6 +4,7 @@ import dev.attune.api.audit.AuditPage;
 import dev.attune.api.audit.AuditSettingsRequest;
 import dev.attune.api.audit.AuditSettingsResponse;
 import dev.attune.api.audit.AuditVerification;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.ApiWords;
@@ -90,6 +91,11 @@ public final class AuditCommands {
                                     : TimeFormatter.localizeMessage(each.detail()));
                 return context.show(table);
             });
+            AuditPage page = response.body();
+            if (page.before() != null && page.records().size() < limit)
+                context.warnings()
+                        .add(WarningCode.TRUNCATED.with(
+                                "Older records were not searched. To continue, add --before " + page.before()));
             return 0;
         }
     }

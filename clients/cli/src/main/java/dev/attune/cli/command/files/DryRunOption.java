@@ -47,7 +47,7 @@ final class DryRunOption {
                 ApiRequest.json(
                         "POST", ApiPath.environment(environment).resolve("vote"), new ChangeRequest(null, edits)),
                 VoteResponse.class);
-        context.answer(vote, ForecastText::describe);
+        context.answer(vote, body -> ForecastText.describe(body, context.warnings()));
         boolean rejected = vote.body().outcome().equals(VoteResponse.REJECTED);
         context.terminal().say(rejected ? "attune: the release would be refused" : "Dry run: nothing was changed.");
         return rejected ? 1 : 0;

@@ -8,7 +8,6 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
-import dev.attune.cli.output.UnreachableNodeText;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
@@ -60,7 +59,6 @@ final class ReleaseWarnings {
         // For example, only importers read the file. No instance reads a policy.
         if (effects.isEmpty() && !file.file().endsWith(".policy"))
             client.describeDelivery().ifPresent(context.terminal()::say);
-        UnreachableNodeText.describe(outcome.unreachable()).forEach(context.terminal()::say);
         if (rejected == 0) return 0;
         boolean failed =
                 outcome.keys().stream().anyMatch(each -> each.effect().equals(KeyStatus.Effect.FAILED.label()));

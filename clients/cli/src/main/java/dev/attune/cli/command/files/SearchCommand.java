@@ -60,7 +60,7 @@ public final class SearchCommand extends BaseCommand {
                         hit.line() == null ? Objects.requireNonNullElse(hit.key(), "") : "(line " + hit.line() + ")",
                         Objects.requireNonNullElse(hit.value(), ""));
             }
-            return context.show(table) + (found.truncated() ? "… and more; --in ENV/APP searches only there\n" : "");
+            return context.show(table);
         });
         return 0;
     }

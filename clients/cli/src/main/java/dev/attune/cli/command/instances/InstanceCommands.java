@@ -10,7 +10,6 @@ import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.cli.output.Table;
-import dev.attune.cli.output.UnreachableNodeText;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -88,7 +87,6 @@ public final class InstanceCommands {
         @Override
         public Integer call() {
             var response = context.client().get(ApiPath.file(argument.file()).resolve("blast"), ImpactResponse.class);
-            UnreachableNodeText.describe(response.body().unreachable()).forEach(context.terminal()::say);
             context.answer(response, answer -> {
                 Table table = Table.of("INSTANCE", "APPLICATION", "OVERLAY", "IP", "NODE");
                 for (var each : answer.instances())
@@ -108,7 +106,6 @@ public final class InstanceCommands {
         @Override
         public Integer call() {
             var response = context.client().get(path(address, "unused-keys"), UnusedKeyList.class);
-            UnreachableNodeText.describe(response.body().unreachable()).forEach(context.terminal()::say);
             context.answer(response, answer -> {
                 Table table = Table.of("FILE", "OVERLAY", "KEY");
                 for (var each : answer.keys()) table.row(each.file(), each.cluster(), each.key());

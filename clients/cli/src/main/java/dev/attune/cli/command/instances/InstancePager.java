@@ -14,7 +14,6 @@ import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
-import dev.attune.cli.output.UnreachableNodeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -37,7 +36,7 @@ final class InstancePager {
         }
     }
 
-    /** Returns the instances at a path that has a query, and warns about unreachable nodes. */
+    /** Returns the instances at a path that has a query, and reports failed starts and crashes. */
     static ApiResponse<InstanceList> readAll(CommandContext context, ApiPath path) {
         ObjectNode all = CliJson.object();
         ArrayNode instances = all.putArray("instances");
@@ -56,7 +55,6 @@ final class InstancePager {
         } while (!after.isEmpty());
         if (!unreachable.isEmpty()) all.putArray("unreachable").addAll(unreachable.values());
         ApiResponse<InstanceList> response = new ApiResponse<>(all, InstanceList.class);
-        UnreachableNodeText.describe(response.body().unreachable()).forEach(context.terminal()::say);
         for (var each : ApiValues.orEmpty(response.body().startFailures()))
             context.terminal().say(describe(each));
         for (var each : ApiValues.orEmpty(response.body().crashes()))

@@ -275,7 +275,8 @@ public final class ChangeCommands {
                     out.append("conflict: " + file + " has a newer release that cannot be merged with this change\n");
                 if (Set.of("DRAFT", "REVIEW", "APPROVED").contains(change.state())) {
                     ApiRequest vote = ApiRequest.get(path(environment).resolve(id, "vote"));
-                    out.append("instances: " + ForecastText.describe(DryRunVotes.request(client, vote)) + "\n");
+                    out.append("instances: "
+                            + ForecastText.describe(DryRunVotes.request(client, vote), context.warnings()) + "\n");
                 }
                 for (var each : change.edits()) out.append(difference(client, each));
                 for (var each : orEmpty(details.comments()))

@@ -9,6 +9,7 @@ import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
@@ -188,11 +189,18 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                                 "POST",
                                 ApiPath.environment(environment).resolve("vote"),
                                 new ChangeRequest(null, edits)));
+        for (PromoteResponse.File file : plan.body().files())
+            for (String each : ApiValues.orEmpty(file.warnings()))
+                context.warnings()
+                        .record(CodedWarning.find(file.codedWarnings(), each)
+                                .about(file.application() + "/" + file.cluster() + "/" + file.file()));
+        String forecast = ForecastText.describe(vote, context.warnings());
         ObjectNode report = plan.json().deepCopy();
         report.set("vote", CliJson.tree(vote));
+        report.set("codedWarnings", CliJson.tree(context.warnings().list()));
         context.answer(report, () -> describeOutcome(environment, plan.body()));
-        context.terminal().say(ForecastText.describe(vote));
-        warnings.check(vote);
+        context.terminal().say(forecast);
+        warnings.check(context, vote);
         return 0;
     }
 

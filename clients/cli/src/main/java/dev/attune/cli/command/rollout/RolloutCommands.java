@@ -14,7 +14,6 @@ import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
-import dev.attune.cli.output.UnreachableNodeText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -82,10 +81,7 @@ public final class RolloutCommands {
                             each.author(),
                             TimeFormatter.show(each.created()),
                             each.progress().reason());
-                if (all.truncated())
-                    context.terminal()
-                            .err()
-                            .println("Older rollouts are not listed. Use attune rollout show with their numbers.");
+
                 return context.show(table);
             });
             return 0;
@@ -113,11 +109,11 @@ public final class RolloutCommands {
                                     .resolve("instances")
                                     .query("state", state == null ? null : ApiWords.parseInstanceState(state)),
                             RolloutInstanceList.class);
-            UnreachableNodeText.describe(instances.body().unreachable()).forEach(context.terminal()::say);
             ObjectNode both = rollout.json().deepCopy();
             for (String field : List.of("instances", "notAsked"))
                 both.set(field, instances.json().path(field));
             context.answer(both, () -> text(rollout.body(), instances.body()));
+            context.warnIfTruncated(instances);
             return 0;
         }
 

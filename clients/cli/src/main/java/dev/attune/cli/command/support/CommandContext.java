@@ -8,6 +8,7 @@ import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.OutputFormat;
+import dev.attune.cli.output.PartialResponses;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.output.Terminal;
@@ -159,5 +160,11 @@ public final class CommandContext {
     /** Prints a response: unchanged with {@code -o json}, otherwise as the text made from its record. */
     public <T extends Record> void answer(ApiResponse<T> response, Function<T, String> text) {
         answer(response.json(), () -> text.apply(response.body()));
+        warnIfTruncated(response);
+    }
+
+    /** Warns if a response that the command shows lacks entries. */
+    public void warnIfTruncated(ApiResponse<?> response) {
+        PartialResponses.findTruncation(response.json()).ifPresent(warnings::add);
     }
 }

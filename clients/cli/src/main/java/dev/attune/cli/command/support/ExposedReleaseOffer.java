@@ -1,6 +1,7 @@
 package dev.attune.cli.command.support;
 
 import dev.attune.api.files.ExposedReleases;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.model.AttuneException;
@@ -19,6 +20,10 @@ public final class ExposedReleaseOffer {
             exposed = find(context, file);
         } catch (AttuneException e) {
             // The write has succeeded, and an older node does not have the route.
+            if (e.code() != ErrorCode.NOT_FOUND)
+                context.warnings()
+                        .add(WarningCode.NOT_CHECKED.with("Earlier releases of " + FileAddress.show(file)
+                                + " were not checked for secrets in plaintext: " + e.getMessage()));
             return;
         }
         if (exposed.releases().isEmpty()) return;

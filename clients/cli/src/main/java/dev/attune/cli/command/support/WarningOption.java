@@ -1,36 +1,99 @@
 package dev.attune.cli.command.support;
 
-import dev.attune.api.ApiValues;
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.cli.api.LevelLookup;
+import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.output.SafeText;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option that makes a dry run fail on anything but a clean forecast. */
+/** The options that make a dry run fail on its warnings. */
 public final class WarningOption {
     @Option(
             names = "--fail-on-warning",
-            description =
-                    "With --dry-run, exit with code 1 if the instances warn of a key, a tuned value would be replaced, a secret would be empty, or something was not checked.")
+            description = "With --dry-run, exit with code 1 if there is a warning, or something was not checked.")
     boolean fails;
 
-    /** Refuses the option in a real run, which it would not stop. */
+    @Option(
+            names = "--accept-warning",
+            paramLabel = "CODE",
+            split = ",",
+            description = "Do not fail on warnings with this code, for example overridden. Repeatable.")
+    List<String> accepted = new ArrayList<>();
+
+    /** Refuses the options in a real run, which they would not stop. */
     public void requireDryRun(boolean dryRun) {
         if (fails && !dryRun) throw new IllegalArgumentException("--fail-on-warning needs --dry-run");
+        if (!accepted.isEmpty() && !dryRun) throw new IllegalArgumentException("--accept-warning needs --dry-run");
     }
 
-    /** @param vote the vote on a plan with changes; null if the instances were not asked */
-    public void check(@Nullable VoteResponse vote) {
+    public boolean accepts(CodedWarning warning) {
+        return accepted.contains(warning.code());
+    }
+
+    /**
+     * Fails if the command has logged a warning that counts.
+     *
+     * @param vote null if the plan has no changes
+     */
+    public void check(CommandContext context, @Nullable VoteResponse vote) {
+        List<CodedWarning> all = context.warnings().list();
+        reportUnknownCodes(context, all);
         if (!fails) return;
-        if (vote == null) throw fail("not checked: the instances were not asked");
-        if (!vote.outcome().equals(VoteResponse.ACCEPTED)) throw fail(SafeText.of(vote.summary()));
-        if (vote.forecast() == null) throw fail("no forecast: the node has an earlier version");
-        long warnings =
-                vote.forecast().stream().filter(VoteResponse.Key::warning).count()
-                        + ApiValues.orEmpty(vote.gaps()).size();
-        if (warnings > 0) throw fail(warnings + (warnings == 1 ? " warning" : " warnings"));
+        if (vote != null) requireForecast(vote);
+        List<CodedWarning> open = all.stream().filter(each -> !accepts(each)).toList();
+        if (open.isEmpty()) return;
+        List<CodedWarning> counted = new ArrayList<>(open);
+        if (!new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.EVERY_WARNING_COUNTS))
+            counted.retainAll(vote == null ? Set.of() : listCountedAtEveryLevel(vote));
+        if (!counted.isEmpty()) throw fail(summarize(counted));
+        context.terminal().say("From compatibility level 6, this dry run fails: " + summarize(open));
+    }
+
+    private void requireForecast(VoteResponse vote) {
+        if (vote.outcome().equals(VoteResponse.REJECTED)) throw fail(SafeText.of(vote.summary()));
+        boolean voted = vote.outcome().equals(VoteResponse.ACCEPTED);
+        CodedWarning missing = WarningCode.NO_VOTE.with(
+                voted ? "no forecast: the node has an earlier version" : SafeText.of(vote.summary()));
+        if ((!voted || vote.forecast() == null) && !accepts(missing))
+            throw fail(missing.message() + advise(List.of(missing)));
+    }
+
+    private static Set<CodedWarning> listCountedAtEveryLevel(VoteResponse vote) {
+        Set<CodedWarning> counted = new HashSet<>(ForecastText.listGaps(vote));
+        ForecastText.findKeyWarnings(vote).forEach((key, warning) -> {
+            if (key.warning()) counted.add(warning);
+        });
+        return counted;
+    }
+
+    /** An unknown code is not refused, because a newer node may send it. */
+    private void reportUnknownCodes(CommandContext context, List<CodedWarning> seen) {
+        Set<String> unknown = new TreeSet<>(accepted);
+        for (WarningCode each : WarningCode.values()) unknown.remove(each.word());
+        seen.forEach(each -> unknown.remove(each.code()));
+        unknown.forEach(code -> context.warnings()
+                .add(WarningCode.MATCHES_NOTHING.with("--accept-warning: this version has no code " + code)));
+    }
+
+    private static String summarize(List<CodedWarning> warnings) {
+        return warnings.size() + (warnings.size() == 1 ? " warning" : " warnings") + advise(warnings);
+    }
+
+    private static String advise(List<CodedWarning> warnings) {
+        return ". If that is intended, add --accept-warning "
+                + warnings.stream().map(CodedWarning::code).distinct().collect(Collectors.joining(","));
     }
 
     private static AttuneException fail(String cause) {

@@ -4,6 +4,7 @@ import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
@@ -55,6 +56,9 @@ import picocli.CommandLine.Parameters;
 public final class ApplyCommand extends BaseCommand implements CreatesNames {
     /** The exit code when an environment differs from its source. */
     public static final int DRIFT = 10;
+
+    private static final VoteResponse NOT_ASKED =
+            new VoteResponse(VoteResponse.UNCHECKED, "not checked: the instances were not asked");
 
     /** A URL, or the address of a repository as in {@code git@example.com:team/config.git}. */
     private static final Pattern REMOTE = Pattern.compile("[a-z+]+://.*|[^/]+@[^/]+:.*");
@@ -152,7 +156,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             List<SkippedFile> leftOut,
             List<String> notes,
             @Nullable VoteResponse vote,
-            List<SourceRollout> earlierRollouts) {}
+            List<SourceRollout> earlierRollouts,
+            List<CodedWarning> codedWarnings) {}
 
     record FileReport(String path, String action, String diff) {}
 
@@ -249,23 +254,32 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                             "The environment settings in attune.json are not applied. To apply them, add --replace-settings.");
         String reason = content.message().isEmpty() ? "Apply " + source.name() : content.message();
         if (!context.json()) context.terminal().print(PlanText.describe(plan, !noDiff));
+        plan.remarks().warnings().forEach(context.warnings()::record);
         PlanResult result = release && plan.problems().isEmpty()
-                ? executor.execute(
-                        plan, CommitMessage.describe(message.orElse(reason), content.history(), source, plan), true)
+                ? CommitMessage.of(message.orElse(reason), content.checkout().history(), source, plan)
+                        .submit(executor, plan, true, context.warnings()::add)
                 : new PlanResult(List.of(), List.of());
         boolean asks = dryRun && plan.problems().isEmpty() && !plan.changes().isEmpty() && !rollouts.isImmediate();
         VoteResponse vote = asks ? source.vote(plan) : null;
+        String forecast = vote == null ? "" : ForecastText.describe(vote, context.warnings());
         if (markdown != null)
             Files.writeString(
                     context.workingDirectory().resolve(markdown),
-                    PlanMarkdown.describe(environment, content.history().map(GitHistory::head), plan, vote, !noDiff));
+                    PlanMarkdown.describe(
+                            environment,
+                            content.checkout().history().map(GitHistory::head),
+                            plan,
+                            vote,
+                            context.warnings().list(),
+                            warnings::accepts,
+                            !noDiff));
         if (!context.json()) PlanText.describe(result, environment).forEach(context.terminal()::print);
         boolean delivered = release && plan.problems().isEmpty() && rollouts.awaitContinuing(context, source, plan);
         if (context.json())
             context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result, vote, delivered))));
         plan.requireValid(environment, "nothing was applied");
-        if (vote != null) announce(vote, source);
-        if (!plan.changes().isEmpty()) warnings.check(vote);
+        if (vote != null) announce(vote, forecast, source);
+        warnings.check(context, vote == null && !plan.changes().isEmpty() ? NOT_ASKED : vote);
         if (replaceSettings && result.isComplete()) {
             if (release) rules.store(true);
             rules.describe(true).ifPresent(context.terminal()::say);
@@ -280,11 +294,10 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                 .copySecrets(transfer.copiesSecrets())
                 // A check reports an emergency release or an older commit as the difference that it is.
                 .undoEmergency(check ? List.of("*") : transfer.undoEmergency())
-                .commit(new CommitOrder(source, content.history(), context.environment(), allowOlder || check));
+                .commit(new CommitOrder(source, content.checkout(), context.environment(), allowOlder || check));
     }
 
-    private void announce(VoteResponse vote, SourceClient source) {
-        String summary = ForecastText.describe(vote);
+    private void announce(VoteResponse vote, String summary, SourceClient source) {
         if (!vote.outcome().equals(VoteResponse.REJECTED)) context.terminal().say(summary);
         else if (new LevelLookup(source::client).get().enables(CompatibilityLevel.Behavior.DRY_RUN_VOTE_REFUSES))
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The release would be refused: " + summary);
@@ -319,7 +332,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                 plan.imported().skipped(),
                 plan.notes(),
                 vote,
-                plan.rollouts());
+                plan.rollouts(),
+                context.warnings().list());
     }
 
     private String outcome(ApplyPlan plan, PlanResult result, boolean delivered) {

@@ -2,20 +2,19 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
 import dev.attune.cli.migration.ImportedEnvironment;
-import dev.attune.cli.repository.GitHistory;
+import dev.attune.cli.repository.GitCheckout;
 import java.io.IOException;
-import java.util.Optional;
 
 /** Where {@code apply} reads files: a folder, a Git branch or another config server. Not thread-safe. */
 interface ApplySource extends AutoCloseable {
     /** @param message the release message that the source provides; empty if it has none */
-    record Content(ImportedEnvironment files, String message, Optional<GitHistory> history) {
+    record Content(ImportedEnvironment files, String message, GitCheckout checkout) {
         Content(ImportedEnvironment files, String message) {
-            this(files, message, Optional.empty());
+            this(files, message, GitCheckout.NONE);
         }
 
-        Content(ImportedEnvironment files, Optional<GitHistory> history) {
-            this(files, history.map(each -> each.head().subject()).orElse(""), history);
+        Content(ImportedEnvironment files, GitCheckout checkout) {
+            this(files, checkout.history().map(each -> each.head().subject()).orElse(""), checkout);
         }
     }
 

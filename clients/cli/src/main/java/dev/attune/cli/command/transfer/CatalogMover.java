@@ -25,7 +25,6 @@ import dev.attune.model.text.TextFile;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,8 +33,7 @@ import java.util.stream.Collectors;
 
 /** Renames or deletes an environment or application. Its files go through changes, so approvals, freezes and importers count. */
 final class CatalogMover {
-    private static final ImportedEnvironment NO_FILES =
-            new ImportedEnvironment("", Map.of(), null, null, List.of(), List.of(), Map.of(), List.of());
+    private static final ImportedEnvironment NO_FILES = new ImportedEnvironment("", Map.of(), null, null);
 
     private final CommandContext context;
     private final ApiClient client;
@@ -120,8 +118,7 @@ final class CatalogMover {
                     Objects.requireNonNull(exported.settings()).get(ImportedEnvironment.settingsKey(file));
             if (own != null) settings.put(ImportedEnvironment.settingsKey(moved), own);
         });
-        return new ImportedEnvironment(
-                old.environment(), files, settings, exported.rules(), List.of(), List.of(), Map.of(), List.of());
+        return new ImportedEnvironment(old.environment(), files, settings, exported.rules());
     }
 
     private Map<Coordinate, Long> listReleases() {

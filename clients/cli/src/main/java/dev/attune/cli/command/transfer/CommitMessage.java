@@ -1,31 +1,44 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
+import dev.attune.cli.apply.PlanExecutor;
+import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.repository.GitHistory;
+import dev.attune.config.change.CommitAuthors;
 import dev.attune.config.record.Excerpts;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Release;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Writes the message of a change that comes from Git, in the form that {@link CommitAuthors} reads. */
-final class CommitMessage {
+/**
+ * The message and the authors of a change that may come from Git.
+ *
+ * @param text lists the commits in the form that {@link CommitAuthors} reads
+ * @param authors who may not approve; empty below the level at which every node stores them
+ * @param gaps a sentence for each reason why further authors may be able to approve
+ */
+record CommitMessage(String text, List<String> authors, List<String> gaps) {
     private static final int LENGTH_MAX = Release.MESSAGE_LENGTH_MAX / 2;
     private static final int WARNINGS_LENGTH = 150;
-    private static final int AUTHOR_LENGTH_MAX = 300;
-
-    private CommitMessage() {}
 
     /** Returns the title with the commit and the authors of the plan's edits; only the title without a history. */
-    static String describe(String title, Optional<GitHistory> history, SourceClient source, ApplyPlan plan)
+    static CommitMessage of(String title, Optional<GitHistory> history, SourceClient source, ApplyPlan plan)
             throws IOException {
-        if (history.isEmpty() || plan.changes().isEmpty()) return title;
+        if (history.isEmpty() || plan.changes().isEmpty()) return new CommitMessage(title, List.of(), List.of());
         Set<String> owned = plan.imported().files().keySet().stream()
                 .map(PlannedFile::pathOf)
                 .collect(Collectors.toSet());
@@ -35,23 +48,46 @@ final class CommitMessage {
                     each.desired().origin(), each.file().file()));
             if (each.drift().settingsChanged()) edited.add("attune.json");
         }
-        GitHistory.Authors authors = history.get().findAuthors(source.findReleasedCommit(owned), edited);
-        String details =
-                list(history.get().head().id(), authors, LENGTH_MAX - Math.min(title.length(), LENGTH_MAX / 4));
-        return Excerpts.truncate(title, LENGTH_MAX - details.length() - 1) + details;
+        List<String> gaps = new ArrayList<>();
+        GitHistory.Authors authors = history.get().findAuthors(source.findReleasedCommit(owned, gaps::add), edited);
+        boolean stores = new LevelLookup(source::client).isKnownToEnable(CompatibilityLevel.Behavior.ALL_AUTHORS_COUNT);
+        List<String> stored = authors.commits().keySet().stream()
+                .limit(stores ? CommitAuthors.AUTHORS_MAX : 0)
+                .map(each -> Excerpts.truncate(each, CommitAuthors.LENGTH_MAX - 1))
+                .toList();
+        var details = new StringBuilder();
+        int omitted = list(
+                details, history.get().head().id(), authors, LENGTH_MAX - Math.min(title.length(), LENGTH_MAX / 4));
+        int unknown = Math.min(omitted, authors.commits().size() - stored.size());
+        if (unknown > 0) gaps.add(unknown + " more authors are not listed, and can approve.");
+        else if (omitted > 0) details.append("\n" + omitted + " more authors are not listed.");
+        if (authors.shallow()) gaps.add("The clone is shallow, so authors may be missing.");
+        if (history.get().modified()) details.append("\nThe checkout was modified.");
+        gaps.forEach(each -> details.append('\n').append(each));
+        String text = Excerpts.truncate(title, Math.max(1, LENGTH_MAX - details.length() - 1)) + details;
+        return new CommitMessage(
+                text.length() <= LENGTH_MAX ? text : Excerpts.truncate(text, LENGTH_MAX - 1), stored, gaps);
     }
 
-    private static String list(String head, GitHistory.Authors authors, int lengthMax) {
-        var text = new StringBuilder(authors.commits().containsValue(head) ? "\n" : "\n\nCommit " + head);
+    /** Carries out a plan with this message. Missing authors are a warning only if a change needs approval. */
+    PlanResult submit(PlanExecutor executor, ApplyPlan plan, boolean retry, Consumer<CodedWarning> warnings)
+            throws InterruptedException {
+        PlanResult result = executor.execute(plan, text, authors, retry);
+        if (result.changes().stream().anyMatch(each -> each.state().equals("REVIEW")))
+            gaps.forEach(each -> warnings.accept(WarningCode.AUTHORS_INCOMPLETE.with(each)));
+        return result;
+    }
+
+    /** Appends the commits, and returns the number of authors that do not fit. */
+    private static int list(StringBuilder text, String head, GitHistory.Authors authors, int lengthMax) {
+        text.append(authors.commits().containsValue(head) ? "\n" : "\n\nCommit " + head);
         int omitted = 0;
         for (Map.Entry<String, String> each : authors.commits().entrySet()) {
-            String line = "\n" + Excerpts.truncate(each.getKey().replace(';', ' '), AUTHOR_LENGTH_MAX) + ", commit "
-                    + each.getValue();
+            String line = "\n" + Excerpts.truncate(each.getKey().replace(';', ' '), CommitAuthors.LENGTH_MAX)
+                    + ", commit " + each.getValue();
             if (text.length() + line.length() > lengthMax - WARNINGS_LENGTH) omitted++;
             else text.append(line);
         }
-        if (omitted > 0) text.append("\n" + omitted + " more authors are not listed, and can approve.");
-        if (authors.shallow()) text.append("\nThe clone is shallow, so authors may be missing.");
-        return text.toString();
+        return omitted;
     }
 }

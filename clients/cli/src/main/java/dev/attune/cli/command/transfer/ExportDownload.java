@@ -64,6 +64,7 @@ final class ExportDownload {
                 rules,
                 List.of(),
                 Map.of(),
+                List.of(),
                 List.of());
     }
 }

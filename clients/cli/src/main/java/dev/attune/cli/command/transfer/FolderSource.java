@@ -1,5 +1,7 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
 import dev.attune.cli.command.support.CommandContext;
@@ -9,8 +11,10 @@ import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.migration.SourceSystem;
 import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitHistory;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Names;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +34,25 @@ record FolderSource(
 
     @Override
     public Content read() throws IOException {
-        return new Content(readFiles(), GitCheckout.findHistory(path));
+        return new Content(readFiles(), readCheckout());
+    }
+
+    private GitCheckout readCheckout() throws IOException {
+        GitCheckout checkout = GitCheckout.read(path);
+        if (checkout.equals(GitCheckout.NONE) && isOutputOfJob())
+            return GitCheckout.withoutCommit(WarningCode.GIT_UNREADABLE, path + " is outside the job's Git checkout.");
+        if (checkout.history().filter(GitHistory::modified).isPresent()
+                && !new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.CHECKOUTS_KEEP_COMMIT))
+            return GitCheckout.withoutCommit(
+                    WarningCode.CHECKOUT_MODIFIED,
+                    "The checkout is modified, so its commit is ignored below compatibility level 6.");
+        return checkout;
+    }
+
+    private boolean isOutputOfJob() {
+        return context.environment().containsKey("CI")
+                && Files.isDirectory(path)
+                && GitCheckout.findRoot(context.workingDirectory()).isPresent();
     }
 
     private ImportedEnvironment readFiles() throws IOException {
@@ -47,8 +69,9 @@ record FolderSource(
 
     @Override
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
-        Optional<GitHistory> history = GitCheckout.findHistory(path);
-        ApplyPlan plan = loop.plan(readFiles(), prune, history);
+        GitCheckout checkout = readCheckout();
+        Optional<GitHistory> history = checkout.history();
+        ApplyPlan plan = loop.plan(readFiles(), prune, checkout);
         plan.requireValid(environment, "nothing was applied");
         String title = history.map(each -> each.head().subject()).orElse("Apply " + path.getFileName());
         return loop.execute(plan, title, history).hasFailed() ? ApplyCommand.DRIFT : 0;

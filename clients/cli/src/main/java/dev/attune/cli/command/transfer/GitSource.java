@@ -9,10 +9,9 @@ import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.repository.GitBranch;
 import dev.attune.cli.repository.GitBranch.Commit;
-import dev.attune.cli.repository.GitHistory;
+import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitRemote;
 import java.io.IOException;
-import java.util.Optional;
 
 /** The newest commit of a Git branch. */
 final class GitSource implements ApplySource {
@@ -53,15 +52,15 @@ final class GitSource implements ApplySource {
     @Override
     public Content read() throws IOException {
         Commit commit = fetch();
-        return new Content(readFiles(commit), Optional.of(branch.history(commit, git.prefix())));
+        return new Content(readFiles(commit), GitCheckout.of(branch.history(commit, git.prefix())));
     }
 
     @Override
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         Commit commit = fetch();
         String name = name(commit);
-        Optional<GitHistory> history = Optional.of(branch.history(commit, git.prefix()));
-        ApplyPlan plan = loop.plan(readFiles(commit), prune, history);
+        GitCheckout checkout = GitCheckout.of(branch.history(commit, git.prefix()));
+        ApplyPlan plan = loop.plan(readFiles(commit), prune, checkout);
         plan.requireValid(environment, name + " was not applied");
         if (commit.id().equals(appliedCommit) && !selfHeal) {
             plan.files()
@@ -70,7 +69,7 @@ final class GitSource implements ApplySource {
             return plan.hasDrift() ? ApplyCommand.DRIFT : 0;
         }
         if (plan.hasDrift()) loop.report(name + ": " + commit.subject());
-        PlanResult result = loop.execute(plan, commit.subject(), history);
+        PlanResult result = loop.execute(plan, commit.subject(), checkout.history());
         if (result.isComplete()
                 && plan.releasing() == 0
                 && plan.listContinuing().isEmpty()) appliedCommit = commit.id();

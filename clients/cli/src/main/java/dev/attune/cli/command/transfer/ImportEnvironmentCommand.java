@@ -60,6 +60,7 @@ public final class ImportEnvironmentCommand extends BaseCommand implements Creat
                 .copySecrets(transfer.copiesSecrets())
                 .undoEmergency(transfer.undoEmergency())
                 .plan(ApplyPlanner.PruneRule.NEVER, !dryRun);
+        plan.remarks().warnings().forEach(context.warnings()::record);
         ImportedRules rules = new ImportedRules(client, imported);
         if (dryRun) ImportReport.print(context, client, plan, null, rules.describe(replaceSettings));
         plan.requireValid(environment, "nothing was imported");

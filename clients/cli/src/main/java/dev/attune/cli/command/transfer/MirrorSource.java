@@ -12,6 +12,7 @@ import dev.attune.cli.mirror.MirrorVerifier;
 import dev.attune.cli.mirror.NacosServer;
 import dev.attune.cli.mirror.SourceServer;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.repository.GitCheckout;
 import dev.attune.model.text.UrlCredentials;
 import java.io.IOException;
 import java.util.Locale;
@@ -69,7 +70,7 @@ final class MirrorSource implements ApplySource {
     @Override
     public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         ImportedEnvironment imported = readFiles();
-        ApplyPlan plan = loop.plan(imported, prune, Optional.empty());
+        ApplyPlan plan = loop.plan(imported, prune, GitCheckout.NONE);
         imported.refused().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.reason()));
         plan.problems().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.problem()));
         PlanResult result = loop.execute(plan, describe(), Optional.empty());

@@ -2,15 +2,19 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.cli.output.Markdown;
 import dev.attune.cli.repository.GitBranch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Formats a dry run as a comment for a pull request. */
@@ -18,12 +22,14 @@ final class PlanMarkdown {
     // A comment on GitHub has at most 65,536 characters.
     private static final int LENGTH_MAX = 60_000;
     private static final int KEYS_SHOWN_MAX = 20;
-    private static final String WARNING = "warning: ";
 
     private final StringBuilder text = new StringBuilder();
+    private final Predicate<CodedWarning> accepted;
     private int omitted;
 
-    private PlanMarkdown() {}
+    private PlanMarkdown(Predicate<CodedWarning> accepted) {
+        this.accepted = accepted;
+    }
 
     /** @param vote null if the instances were not asked */
     static String describe(
@@ -31,9 +37,12 @@ final class PlanMarkdown {
             Optional<GitBranch.Commit> commit,
             ApplyPlan plan,
             @Nullable VoteResponse vote,
+            List<CodedWarning> warnings,
+            Predicate<CodedWarning> accepted,
             boolean diffs) {
-        var report = new PlanMarkdown();
-        report.add("### Attune, " + Markdown.inline(environment) + ": " + judge(plan, vote) + "\n");
+        var report = new PlanMarkdown(accepted);
+        report.add("### Attune, " + Markdown.inline(environment) + ": "
+                + judge(plan, vote, !warnings.stream().allMatch(accepted)) + "\n");
         commit.ifPresent(each -> report.add("Commit " + each.id() + ": " + Markdown.inline(each.subject()) + "\n"));
         report.add(PlanText.summarize(plan) + "\n");
         // The most important entries come first, because a long report is truncated.
@@ -43,12 +52,14 @@ final class PlanMarkdown {
                 .forEach(each -> report.addItem("**Deletes:**", FileAddress.show(each.file())));
         PlanText.listConditions(plan).forEach(each -> report.addItem("**After the merge:**", each));
         List<String> importNotes = new ArrayList<>();
-        for (String each : plan.notes()) {
-            if (each.startsWith(WARNING)) report.addItem("**Warning:**", each.substring(WARNING.length()));
-            else if (plan.imported().notes().contains(each)) importNotes.add(toItem("Note:", each));
+        Map<VoteResponse.Key, CodedWarning> ofKeys = vote == null ? Map.of() : ForecastText.findKeyWarnings(vote);
+        for (CodedWarning each : warnings)
+            if (!ofKeys.containsValue(each)) report.addWarning(each, Markdown.inline(each.message()));
+        for (String each : plan.remarks().notes()) {
+            if (plan.imported().notes().contains(each)) importNotes.add(toItem("Note:", each));
             else report.addItem("Note:", each);
         }
-        if (vote != null) report.addVote(vote);
+        if (vote != null) report.addVote(vote, ofKeys);
         report.addFolded(
                 "Changed files",
                 plan.files().stream().map(each -> describe(each, diffs)).toList());
@@ -62,23 +73,27 @@ final class PlanMarkdown {
                         : "\n**Entries that are only in the job's log: " + report.omitted + ".**\n");
     }
 
-    private static String judge(ApplyPlan plan, @Nullable VoteResponse vote) {
+    private static String judge(ApplyPlan plan, @Nullable VoteResponse vote, boolean warns) {
         if (!plan.problems().isEmpty()) return "invalid";
-        if (!plan.hasDrift()) return "no changes";
-        if (vote == null || vote.outcome().equals(VoteResponse.UNCHECKED)) return "not checked";
+        String suffix = warns ? ", with warnings" : "";
+        if (!plan.hasDrift()) return "no changes" + suffix;
+        if (vote == null || vote.outcome().equals(VoteResponse.UNCHECKED)) return "not checked" + suffix;
         if (!vote.outcome().equals(VoteResponse.ACCEPTED)) return "would be refused";
-        boolean warns = plan.notes().stream().anyMatch(each -> each.startsWith(WARNING))
-                || !ApiValues.orEmpty(vote.gaps()).isEmpty()
-                || ApiValues.orEmpty(vote.forecast()).stream().anyMatch(VoteResponse.Key::warning);
-        return warns ? "accepted, with warnings" : "accepted";
+        return "accepted" + suffix;
     }
 
-    private void addVote(VoteResponse vote) {
+    private void addWarning(CodedWarning warning, String markdown) {
+        add("* " + (accepted.test(warning) ? "Accepted warning: " : "**Warning:** ") + markdown + " ("
+                + Markdown.inline(warning.code()) + ")");
+    }
+
+    private void addVote(VoteResponse vote, Map<VoteResponse.Key, CodedWarning> ofKeys) {
         addItem("Vote:", vote.summary());
-        ApiValues.orEmpty(vote.gaps()).forEach(each -> addItem("**Warning:**", each));
+
         List<String> others = new ArrayList<>();
         for (VoteResponse.Key each : ApiValues.orEmpty(vote.forecast())) {
-            if (each.warning()) add("* **Warning:** " + describe(each));
+            CodedWarning warning = ofKeys.get(each);
+            if (warning != null) addWarning(warning, describe(each));
             else others.add("* " + describe(each));
         }
         if (others.size() > KEYS_SHOWN_MAX) addFolded("Keys without a warning", others);

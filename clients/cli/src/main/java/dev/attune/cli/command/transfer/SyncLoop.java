@@ -11,6 +11,8 @@ import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.output.WarningLog;
+import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitHistory;
 import dev.attune.model.AttuneException;
 import java.io.IOException;
@@ -62,6 +64,7 @@ final class SyncLoop implements AutoCloseable {
             } catch (IOException | AttuneException | IllegalArgumentException e) {
                 report(ApiWords.describeError(String.valueOf(e.getMessage())) + "\nTrying again every " + every + ".");
             }
+            context.warnings().clear();
             previous = current;
             current = new HashSet<>();
             first = false;
@@ -98,21 +101,26 @@ final class SyncLoop implements AutoCloseable {
         if (current.add(line) && !previous.contains(line)) context.terminal().say(line);
     }
 
-    ApplyPlan plan(ImportedEnvironment imported, ApplyPlanner.PruneRule prune, Optional<GitHistory> history)
+    ApplyPlan plan(ImportedEnvironment imported, ApplyPlanner.PruneRule prune, GitCheckout checkout)
             throws IOException, InterruptedException {
         ApplyPlanner planner = new ApplyPlanner(source, imported, context.terminal())
-                .commit(new CommitOrder(source, history, context.environment(), false));
+                .commit(new CommitOrder(source, checkout, context.environment(), false));
         ApplyPlan plan = rollouts.planInTurn(context, source, () -> planner.plan(prune, true));
         imported.skipped().forEach(each -> report("left out " + each.path() + ": " + each.reason()));
         plan.notes().forEach(this::report);
+        plan.remarks().warnings().forEach(context.warnings()::record);
         return plan;
     }
 
     /** Releases the valid files of a plan. */
     PlanResult execute(ApplyPlan plan, String sourceMessage, Optional<GitHistory> history)
             throws IOException, InterruptedException {
-        String reason = CommitMessage.describe(message.isEmpty() ? sourceMessage : message, history, source, plan);
-        PlanResult result = rollouts.createExecutor(context, source, plan).execute(plan, reason, false);
+        PlanResult result = CommitMessage.of(message.isEmpty() ? sourceMessage : message, history, source, plan)
+                .submit(
+                        rollouts.createExecutor(context, source, plan),
+                        plan,
+                        false,
+                        warning -> report(WarningLog.describe(warning)));
         List<String> lines = PlanText.describe(result, source.environment());
         if (!context.json()) {
             for (int i = 0; i < plan.changes().size(); i++)

@@ -144,6 +144,7 @@ public final class ValidateCommand extends BaseCommand {
             findings.add(new Finding(
                     Path.of(path, each.path()).toString(), "warning", 0, 0, "not checked: " + each.reason()));
         for (String note : folder.notes()) findings.add(new Finding(path, "warning", 0, 0, note));
+        folder.warnings().forEach(each -> findings.add(new Finding(path, "warning", 0, 0, each.message())));
     }
 
     private static FileSettings readSettings(ImportedEnvironment folder, Coordinate file) {

@@ -1,0 +1,24 @@
+import { doesNotMatch, match } from "node:assert/strict";
+import { test } from "node:test";
+import { render } from "preact-render-to-string";
+import { call } from "../../main/web/api/http";
+import { Forecast } from "../../main/web/components/forecast";
+import { ToastHost } from "../../main/web/ui/toast";
+
+const codedWarnings = [{ code: "matches-nothing", message: "<b> matches nothing" }];
+
+test("the warning of any write is shown as text, and that of a preview is not", async (context) => {
+  const headers = { "Attune-Coded-Warnings": JSON.stringify(codedWarnings) };
+  context.mock.method(globalThis, "fetch", () => Promise.resolve(new Response("{}", { headers })));
+
+  await call("POST", "/file/check");
+  doesNotMatch(render(<ToastHost />), /matches nothing/);
+  await call("PUT", "/settings");
+  match(render(<ToastHost />), /&lt;b> matches nothing/);
+});
+
+test("an accepted vote with a warning does not look clean", () => {
+  const vote = { outcome: "accepted", summary: "accepted", gaps: [] };
+  match(render(<Forecast vote={vote} />), /data-tone="done"/);
+  match(render(<Forecast vote={{ ...vote, codedWarnings }} />), /data-tone="warning".*matches nothing/s);
+});

@@ -49,8 +49,10 @@ public final class LiveStreams {
     private static final class Open {
         private final Principal caller;
         private final Runnable closer;
+        private final boolean download;
 
-        Open(Principal caller, Runnable closer) {
+        Open(Principal caller, Runnable closer, boolean download) {
+            this.download = download;
             this.caller = caller;
             this.closer = closer;
         }
@@ -58,7 +60,16 @@ public final class LiveStreams {
 
     /** Registers a stream with the action that closes it. Returns the action that unregisters it. */
     public Runnable add(Principal caller, Runnable closer) {
-        Open open = new Open(caller, closer);
+        return register(new Open(caller, closer, false));
+    }
+
+    /** Works like {@link #add}, for a response that its client cannot resume. */
+    Runnable addDownload(Principal caller, Runnable closer) {
+        return register(new Open(caller, closer, true));
+    }
+
+    private Runnable register(Open open) {
+        Principal caller = open.caller;
         grants.add(caller);
         byToken.compute(caller.tokenId(), (id, known) -> {
             Set<Open> all = known == null ? ConcurrentHashMap.newKeySet() : known;
@@ -129,6 +140,11 @@ public final class LiveStreams {
     /** Returns the number of open streams. */
     public int count() {
         return byToken.values().stream().mapToInt(Set::size).sum();
+    }
+
+    /** Closes the streams that wait for changes, so that their clients reconnect. */
+    public void closeAllButDownloads() {
+        for (Open each : byToken.values().stream().flatMap(Set::stream).toList()) if (!each.download) each.closer.run();
     }
 
     /** Closes every stream. */

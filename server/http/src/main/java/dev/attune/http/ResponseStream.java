@@ -41,7 +41,7 @@ final class ResponseStream extends OutputStream {
         HttpServerResponse response = request.response();
         Promise<Void> ended = Promise.promise();
         ResponseStream out = new ResponseStream(request, streams.memory().responses());
-        Runnable forget = streams.add(caller, out::abandon);
+        Runnable forget = streams.addDownload(caller, out::abandon);
         response.closeHandler(closed -> out.abandon());
         Thread thread = new Thread(
                 () -> {

@@ -41,6 +41,8 @@ record Cell(String name, Kind kind, int nodes, int count) {
         for (int callers : new int[] {64, 256, 1})
             cells.add(new Cell("writes-3node-" + callers, Kind.WRITES, 3, callers));
         cells.add(new Cell("reads-64", Kind.READS, 3, 64));
+        cells.add(new Cell("releases-3node-64", Kind.RELEASES, 3, 64));
+        cells.add(new Cell("config-writes-3node-64", Kind.CONFIG_WRITES, 3, 64));
         cells.add(new Cell("propagation", Kind.PROPAGATION, 3, 1));
         cells.add(new Cell("fan-out-1000", Kind.FAN_OUT, 3, 1_000));
         // The last on their clusters, which they leave harmed or full.
@@ -57,7 +59,7 @@ record Cell(String name, Kind kind, int nodes, int count) {
 
     /** Returns whether raw writes must warm the system up first. */
     boolean needsWarmth() {
-        return (nodes > 1 && kind != Kind.IDLE_WATCHERS) || kind == Kind.MANY_KEYS;
+        return (nodes > 1 && !needsOwnNode()) || kind == Kind.MANY_KEYS;
     }
 
     /** Returns whether the cell can be measured more than once on the same processes. */

@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  releases-64         64 callers publish 10,000 files that nobody reads",
             "  config-writes-64    64 callers publish to applications with three instances",
+            "  releases-3node-64, config-writes-3node-64: the same two on three nodes",
             "  config-reads-64     64 callers read those files from the server",
             "  config-propagation  the time from a request to the last of those instances",
             "  apply-1000          attune apply of 1,000 new files with imports",
@@ -68,8 +69,9 @@ public final class SideBySide implements Callable<Integer> {
             names = "--systems",
             split = ",",
             defaultValue = "attune,etcd,zookeeper",
-            description = "Of attune, attune-paxos, attune-as-etcd, attune-earlier, etcd, zookeeper and dogma."
-                    + " Default: ${DEFAULT-VALUE}")
+            description =
+                    "Of attune, attune-paxos, attune-as-etcd, attune-earlier, attune-earlier-paxos, etcd, zookeeper and dogma."
+                            + " Default: ${DEFAULT-VALUE}")
     private List<String> systems = new ArrayList<>();
 
     @Option(names = "--home", description = "Checkout whose distribution is measured. Default: this folder.")
@@ -150,7 +152,8 @@ public final class SideBySide implements Callable<Integer> {
             case "zookeeper" -> new Contender.ZooKeeper(System.getProperty("java.class.path"));
             case "dogma" -> DogmaContender.compile(home.resolve("testing/benchmarks"), work);
             case "attune", "attune-earlier" -> Contender.Attune.launched(system, launcher, List.of(), work);
-            case "attune-paxos" -> Contender.Attune.launched(system, launcher, List.of("--consensus=paxos"), work);
+            case "attune-paxos", "attune-earlier-paxos" ->
+                Contender.Attune.launched(system, launcher, List.of("--consensus=paxos"), work);
             case "attune-as-etcd" ->
                 new Contender.AttuneAsEtcd(Contender.Attune.launched(system, launcher, List.of(), work));
             default -> throw new IllegalArgumentException("--systems: " + system + " (see --help)");
@@ -158,7 +161,7 @@ public final class SideBySide implements Callable<Integer> {
     }
 
     private Path findLauncher(String system) {
-        return system.equals("attune-earlier")
+        return system.startsWith("attune-earlier")
                 ? Contender.Attune.findLauncher(Objects.requireNonNull(earlier, "--earlier"))
                 : home.resolve(Contender.Attune.LAUNCHER);
     }

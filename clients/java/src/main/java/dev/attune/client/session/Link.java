@@ -106,7 +106,7 @@ final class Link implements Connector.Receiver {
         return nodeId;
     }
 
-    /** Returns the age of the data of a read replica that is cut off, or else 0. */
+    /** Returns the age of the data of a node that is cut off from the leader, or else 0. */
     long dataAgeNanos() {
         OptionalLong since = staleSinceNanos;
         return since.isEmpty() ? 0 : nanoClock.getAsLong() - since.getAsLong();

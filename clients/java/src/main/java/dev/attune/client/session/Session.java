@@ -39,6 +39,7 @@ public final class Session implements AutoCloseable {
     private final RandomGenerator random;
     private final CallTable calls;
     private final LinkHandover move = new LinkHandover();
+    private final OutageLog outages = new OutageLog(System.getLogger(Session.class.getName())::log);
     private final NodeSelector nodes;
     private final AtomicLong streamIds = new AtomicLong();
     private final ConcurrentHashMap<Long, Stream> streamsById = new ConcurrentHashMap<>();
@@ -226,7 +227,7 @@ public final class Session implements AutoCloseable {
         return refusal == null && (timedOut || !isUnreachable());
     }
 
-    /** Returns the time without contact with the cluster, or 0. Time on an isolated read replica is included. */
+    /** Returns the time without contact with the cluster, or 0. Time on a node without a leader is included. */
     public long silentNanos() {
         Link current = link;
         if (current != null && current.isReady()) return current.dataAgeNanos();
@@ -288,6 +289,7 @@ public final class Session implements AutoCloseable {
         keepLink(now);
         handOver(now);
         Link current = link;
+        if (!closed) logOutage(current, now);
         Link.sendTogether(current, () -> ticking.forEach(each -> each.tick(now)));
         boolean ready = current != null && current.isReady();
         boolean waiting = !calls.isEmpty();
@@ -302,6 +304,16 @@ public final class Session implements AutoCloseable {
         }
         // An idle link is pinged too, because the node closes connections that carry nothing.
         current.checkHeartbeat(now, waiting ? options.silenceMillis() : heartbeatTimeoutWithoutCallsMillis());
+    }
+
+    private void logOutage(@Nullable Link current, long now) {
+        AttuneException refused = refusal;
+        if (current == null || !current.isReady())
+            outages.recordOutage(
+                    refused == null ? trouble : String.valueOf(refused.getMessage()), refused != null, now);
+        else if (current.dataAgeNanos() > 0)
+            outages.recordOutage("node " + current.nodeId() + " has no contact with a leader", false, now);
+        else outages.recordContact(current.nodeId(), now);
     }
 
     private long heartbeatTimeoutWithoutCallsMillis() {

@@ -24,8 +24,8 @@ public final class WriteDecision {
     /** The name of the writer's own node. */
     public static final String THIS_NODE = "";
 
-    // How long to wait for a node that has announced no instance. One may have just connected to it.
-    private static final long UNANNOUNCED_MILLIS = 500;
+    /** How long to wait for a node that has announced no instance. One may have just connected to it. */
+    public static final long UNANNOUNCED_MILLIS = 500;
 
     private final WriteTimeouts timeouts;
     private final long startMillis;
@@ -38,6 +38,7 @@ public final class WriteDecision {
     // The results of that test, which reads the store.
     private final Map<String, Boolean> readers = new TreeMap<>();
     private Set<String> announced = Set.of();
+    private Set<String> down = Set.of();
     // Null until the write is published.
     private @Nullable Set<String> voted;
     private long openAtMillis;
@@ -62,6 +63,7 @@ public final class WriteDecision {
     /** Records the roster. Call it first, and again while the vote lasts: the instances of a node that has failed connect to the others. */
     public void listed(VoterRoster roster) {
         announced = roster.applications();
+        down = roster.down();
         seen.addAll(roster.unreachable());
         expected.clear();
         expected.putAll(roster.nodes());
@@ -94,6 +96,13 @@ public final class WriteDecision {
                 .toList();
     }
 
+    /** Returns the nodes that have not responded in the vote. The writer must learn of them, whatever they have announced. */
+    public List<String> listSilentNodes() {
+        return expected.keySet().stream()
+                .filter(node -> !node.equals(THIS_NODE) && !tallies.containsKey(node))
+                .toList();
+    }
+
     public List<String> listNodes() {
         return List.copyOf(expected.keySet());
     }
@@ -117,8 +126,7 @@ public final class WriteDecision {
     private Optional<WriteVerdict> judgeVotes(FleetTally votes, long nowMillis) {
         votes.agreed().keySet().forEach(each -> firstVoteMillis.putIfAbsent(each, nowMillis));
         long waited = nowMillis - startMillis;
-        if (!tallies.containsKey(THIS_NODE)
-                || (waited < UNANNOUNCED_MILLIS && !tallies.keySet().containsAll(expected.keySet())))
+        if (!tallies.containsKey(THIS_NODE) || (waited < UNANNOUNCED_MILLIS && !down.containsAll(listSilentNodes())))
             return Optional.empty();
 
         Set<String> silent = FleetRules.listUnvoted(votes, State::hasNotResponded);

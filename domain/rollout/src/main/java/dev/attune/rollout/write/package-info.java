@@ -5,7 +5,7 @@
  * <h2>The steps</h2>
  *
  * <ol>
- *   <li><b>Vote.</b> The writer's node sends the planned releases to every node that serves instances. Each node sends {@code PREPARE} to the
+ *   <li><b>Vote.</b> The writer's node sends the planned releases to the members, and names those that do not respond. Each node sends {@code PREPARE} to the
  *       instances whose files would change, and collects their responses in a {@link dev.attune.rollout.write.NodeVotes}. The writer's node
  *       adds up these tallies in a {@link dev.attune.rollout.write.WriteDecision}. One rejection refuses the write. Nothing is stored so far.
  *   <li><b>Switch.</b> One transaction makes the releases current and locks their files. A lock names the release with the write and the

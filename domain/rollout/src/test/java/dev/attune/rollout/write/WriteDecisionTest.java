@@ -40,6 +40,17 @@ final class WriteDecisionTest {
     }
 
     @Test
+    void nodeThatIsDown_isNamedButNotAwaited() {
+        ask(here, "orders/a");
+        say(here, "orders/a", ACCEPTED);
+        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of()));
+        assertThat(decide(0)).isEqualTo(WAITS);
+        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of(), Set.of(), Set.of("n2")));
+        assertThat(decide(0)).isEqualTo("PUBLISH");
+        assertThat(decision.listSilentNodes()).containsExactly("n2");
+    }
+
+    @Test
     void rejection_refusesAtOnce_evenIfItsInstanceThenStops() {
         ask(here, "orders/a", "orders/b");
         say(here, "orders/b", REJECTED);

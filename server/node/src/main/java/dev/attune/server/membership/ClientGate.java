@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether this node refuses clients: because it was removed, is drained or stalled, or lacks an encryption key. Such a node is not ready,
+ * Decides whether this node refuses clients: because it was removed, is drained, stalled or cut off, or lacks an encryption key. Such a node is not ready,
  * closes its streams and accepts no sessions or subscriptions. It still replicates, votes and responds to other requests. Thread-safe.
  */
 public final class ClientGate {
@@ -95,7 +95,7 @@ public final class ClientGate {
                         + ". Copy their lines from the file secret-keys of " + holder + ".");
     }
 
-    /** Sets the result of the {@link StallMonitor}. It takes effect even while a round waits for the state. */
+    /** Sets the result of the {@link StallMonitor} and the {@link LeaderlessMonitor}. It takes effect even while a round waits for the state. */
     public synchronized void setStall(Optional<String> reason) {
         boolean refused = refusal().isPresent();
         stall = reason;

@@ -228,7 +228,18 @@ public final class AttuneNode implements AutoCloseable {
         core.threads()
                 .watchdog()
                 .scheduleWithFixedDelay(
-                        () -> gate.setStall(core.stalls().runRound(core.hasCaughtUp())), 1, 1, TimeUnit.SECONDS);
+                        () -> {
+                            // A start and a removal have reasons of their own, which clients act on.
+                            Optional<String> cutOff = core.leaderless()
+                                    .runRound(streams::closeAllButDownloads)
+                                    .filter(reason -> !core.stalls().awaitsCatchUp()
+                                            && core.findRemoval().isEmpty());
+                            gate.setStall(
+                                    core.stalls().runRound(core.hasCaughtUp()).or(() -> cutOff));
+                        },
+                        1,
+                        1,
+                        TimeUnit.SECONDS);
     }
 
     private void startBackgroundWork() {

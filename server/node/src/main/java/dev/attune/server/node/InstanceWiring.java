@@ -3,7 +3,10 @@ package dev.attune.server.node;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
+import dev.attune.consensus.Membership;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.LeaderTasks;
@@ -13,23 +16,32 @@ import dev.attune.services.instances.InstanceAnnouncer;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePeers;
 import dev.attune.services.instances.Instances;
+import dev.attune.services.instances.VoterPresence;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.votes.LocalVoters;
 import dev.attune.services.votes.VotePeers;
+import dev.attune.services.votes.VoterCensus;
 import dev.attune.transport.PeerTransport;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Connects this node's instances to the log and to the queries of the other nodes. */
-final class InstanceWiring implements InstancePeers, VotePeers {
+final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Members {
     private static final int SERVICE = 34;
     private static final int VOTE_SERVICE = 36;
     private static final int LOSS_SERVICE = 37;
+    private static final int CENSUS_SERVICE = 38;
+    private static final int STOP_SERVICE = 39;
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
     private static final long TICK_MILLIS = 200;
     private static final long WITHDRAW_MILLIS = 1_000;
@@ -40,7 +52,9 @@ final class InstanceWiring implements InstancePeers, VotePeers {
     private final InstanceDirectory directory;
     private final InstanceAnnouncer announcer;
     private final LocalVoters voters;
+    private final VoterCensus census;
     private volatile boolean stopped;
+    private volatile boolean withdrawn;
 
     InstanceWiring(NodeCore core, PeerTransport transport, AddressTable addresses, Instances local) {
         this.core = core;
@@ -60,6 +74,13 @@ final class InstanceWiring implements InstancePeers, VotePeers {
                 core.leases(),
                 core.replica().isReplica(),
                 () -> System.nanoTime() / 1_000_000);
+        census = new VoterCensus(
+                core.status().self().value(),
+                this,
+                scope -> voters.findPresence(scope) != VoterPresence.NONE,
+                core.threads().readers(),
+                System::nanoTime);
+        startCensus();
         core.setInstanceCounter(local::connected);
         transport.serve(
                 SERVICE,
@@ -69,6 +90,19 @@ final class InstanceWiring implements InstancePeers, VotePeers {
                 .thenApply(Bytes::unsafeArray));
         core.threads().timer().scheduleWithFixedDelay(voters::expire, 5, 5, TimeUnit.SECONDS);
         core.threads().timer().scheduleWithFixedDelay(announcer::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void startCensus() {
+        transport.serve(CENSUS_SERVICE, (from, message) -> {
+            if (withdrawn) throw new AttuneException(ErrorCode.UNAVAILABLE, "the node is stopping");
+            return CompletableFuture.completedFuture(
+                    census.respond(Bytes.wrap(message)).unsafeArray());
+        });
+        transport.serve(STOP_SERVICE, (from, message) -> {
+            census.recordStop(from.value());
+            return CompletableFuture.completedFuture(new byte[0]);
+        });
+        core.threads().timer().scheduleWithFixedDelay(census::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Starts to watch for crashes among the subscriptions that register with the result. */
@@ -103,7 +137,39 @@ final class InstanceWiring implements InstancePeers, VotePeers {
 
     @Override
     public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
-        return directory.readRoster(scope);
+        return directory.readRoster(scope).thenApply(census::complete);
+    }
+
+    @Override
+    public VoterCensus census() {
+        return census;
+    }
+
+    /** A witness has no instances, and a read replica may be far away. */
+    @Override
+    public Set<String> listAsked() {
+        Membership members = core.status().membership();
+        return Stream.concat(
+                        members.keepers().stream(), members.learners().stream().filter(each -> !isReplica(each)))
+                .map(MemberId::value)
+                .collect(Collectors.toSet());
+    }
+
+    /** A node without the service has no clients yet, or has an earlier version, of which only the announcements are known. */
+    @Override
+    public CompletableFuture<Bytes> callCensus(String member, Bytes request) {
+        return call(member, CENSUS_SERVICE, request)
+                .exceptionallyCompose(failure ->
+                        String.valueOf(failure.getMessage()).endsWith("service " + CENSUS_SERVICE + " is not served")
+                                ? CompletableFuture.completedFuture(Bytes.EMPTY)
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private boolean isReplica(MemberId learner) {
+        return addresses
+                .find(learner)
+                .filter(member -> member.placement().replica())
+                .isPresent();
     }
 
     @Override
@@ -116,13 +182,7 @@ final class InstanceWiring implements InstancePeers, VotePeers {
         LogStatus status = core.status();
         Map<String, Boolean> others = new HashMap<>();
         for (MemberId each : status.membership().voters()) others.put(each.value(), false);
-        for (MemberId each : status.membership().learners())
-            others.put(
-                    each.value(),
-                    addresses
-                            .find(each)
-                            .filter(member -> member.placement().replica())
-                            .isPresent());
+        for (MemberId each : status.membership().learners()) others.put(each.value(), isReplica(each));
         others.remove(status.self().value());
         return others;
     }
@@ -147,8 +207,10 @@ final class InstanceWiring implements InstancePeers, VotePeers {
     /** Reports to the other nodes that this node has no instances left. Without a majority, the lease expires instead. */
     CompletableFuture<Void> withdraw() {
         if (listOthers().isEmpty()) return CompletableFuture.completedFuture(null);
-        return announcer
-                .withdraw()
+        withdrawn = true;
+        List<CompletableFuture<?>> steps = new ArrayList<>(List.of(announcer.withdraw()));
+        for (String each : listOthers().keySet()) steps.add(call(each, STOP_SERVICE, Bytes.EMPTY));
+        return CompletableFuture.allOf(steps.toArray(CompletableFuture[]::new))
                 .exceptionally(failure -> null)
                 .completeOnTimeout(null, WITHDRAW_MILLIS, TimeUnit.MILLISECONDS);
     }

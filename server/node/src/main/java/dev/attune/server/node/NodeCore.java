@@ -18,6 +18,7 @@ import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.membership.HashCheck;
 import dev.attune.server.membership.LeaderLog;
 import dev.attune.server.membership.LeaderSearch;
+import dev.attune.server.membership.LeaderlessMonitor;
 import dev.attune.server.membership.NodeLoadCache;
 import dev.attune.server.membership.PeerCalls;
 import dev.attune.server.membership.PeerView;
@@ -77,6 +78,7 @@ public final class NodeCore implements AutoCloseable {
     private final Quarantine quarantine = new Quarantine();
     private final ReplicaMonitor replica;
     private final StallMonitor stalls;
+    private final LeaderlessMonitor leaderless;
     private final NodeLoadCache loads;
     private final MemberId self;
     private final PeerCalls peers;
@@ -172,6 +174,7 @@ public final class NodeCore implements AutoCloseable {
         cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, this::findAlarm, parts.networkId());
         loads = new NodeLoadCache(cluster, threads.readers());
         stalls = new StallMonitor(log, host::revision, peers, parts.disk(), threads.background());
+        leaderless = new LeaderlessMonitor(log::status, peers, addresses, threads.background());
         peers.serve(answers, threads.readers());
         startBackgroundWork(parts);
     }
@@ -226,6 +229,10 @@ public final class NodeCore implements AutoCloseable {
 
     public NodeLoadCache loads() {
         return loads;
+    }
+
+    LeaderlessMonitor leaderless() {
+        return leaderless;
     }
 
     StallMonitor stalls() {
@@ -330,7 +337,8 @@ public final class NodeCore implements AutoCloseable {
     }
 
     SessionServices.Topology topology() {
-        return new SessionServices.Topology(this::otherLeader, loads::get, replica::staleMillis);
+        return new SessionServices.Topology(
+                this::otherLeader, loads::get, replica::staleMillis, leaderless::staleMillis);
     }
 
     /** Returns the leader's API address, if the leader is another node. */

@@ -1,11 +1,13 @@
 package dev.attune.server.session;
 
 import dev.attune.access.Permission;
+import dev.attune.access.Principal;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.session.ServerFrame;
 import dev.attune.model.session.SessionProtocol;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.ServerWebSocket;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +22,9 @@ public final class SessionRoutes implements Routes {
 
     private static final short STATUS_TRY_AGAIN = 1013;
     private static final int CLOSE_REASON_BYTES_MAX = 123;
+
+    /** Every version of the SDK dials a further node after 150 ms, and takes the first that greets it. So a current node wins. */
+    private static final long LEADERLESS_HELLO_MILLIS = 750;
 
     private final SessionServices services;
     private final Gate gate;
@@ -58,22 +63,31 @@ public final class SessionRoutes implements Routes {
     public void mount(RouteTable table) {
         table.webSocket(new RouteTable.WebSocketRoute(
                 SessionProtocol.PATH, Permission.KNOWN, "openSession", subprotocols, (socket, principal) -> {
-                    Optional<String> refusal = gate.refusal().get();
-                    if (refusal.isPresent()) {
-                        socket.close(STATUS_TRY_AGAIN, toCloseReason(refusal.get()));
+                    if (services.topology().leaderlessMillis().getAsLong() == 0) {
+                        greet(socket, principal);
                         return;
                     }
-                    ServerFrame.Hello hello = services.hello().get();
-                    // A restored cluster has tokens before it has an id. A client would bind itself to the empty id.
-                    if (hello.clusterId().isEmpty()) {
-                        socket.close(STATUS_TRY_AGAIN, "the cluster is not initialised yet");
-                        return;
-                    }
-                    var session =
-                            new ServerSession(services, gate, socket, principal, Vertx.currentContext(), throttle);
-                    open.add(session);
-                    session.start(hello, () -> open.remove(session));
+                    Vertx.currentContext().owner().setTimer(LEADERLESS_HELLO_MILLIS, timer -> {
+                        if (!socket.isClosed()) greet(socket, principal);
+                    });
                 }));
+    }
+
+    private void greet(ServerWebSocket socket, Principal principal) {
+        Optional<String> refusal = gate.refusal().get();
+        if (refusal.isPresent()) {
+            socket.close(STATUS_TRY_AGAIN, toCloseReason(refusal.get()));
+            return;
+        }
+        ServerFrame.Hello hello = services.hello().get();
+        // A restored cluster has tokens before it has an id. A client would bind itself to the empty id.
+        if (hello.clusterId().isEmpty()) {
+            socket.close(STATUS_TRY_AGAIN, "the cluster is not initialised yet");
+            return;
+        }
+        var session = new ServerSession(services, gate, socket, principal, Vertx.currentContext(), throttle);
+        open.add(session);
+        session.start(hello, () -> open.remove(session));
     }
 
     /** Returns the first sentence of an ASCII message, within the size of a close frame. */

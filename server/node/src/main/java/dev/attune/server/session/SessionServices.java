@@ -47,7 +47,7 @@ public record SessionServices(
                 hello,
                 files,
                 fleet,
-                new Topology(Optional::empty, List::of, () -> 0),
+                new Topology(Optional::empty, List::of, () -> 0, () -> 0),
                 MemoryBudget.ofHeap(),
                 ForkJoinPool.commonPool(),
                 new SessionMetrics());
@@ -58,9 +58,13 @@ public record SessionServices(
      *
      * @param otherLeader the leader's API address, if the leader is another node
      * @param staleMillis the age of the data on a read replica that is cut off, or else 0
+     * @param leaderlessMillis the same for a voter without a leader
      */
     public record Topology(
-            Supplier<Optional<String>> otherLeader, Supplier<List<NodeLoad>> nodes, LongSupplier staleMillis) {}
+            Supplier<Optional<String>> otherLeader,
+            Supplier<List<NodeLoad>> nodes,
+            LongSupplier staleMillis,
+            LongSupplier leaderlessMillis) {}
 
     /** The receivers of what instances report through their sessions. */
     public record Fleet(

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Tells one client which node would serve it better. The notices are failure frames that fail no call. Not thread-safe. */
 final class TopologyNotices {
     private static final int WRITES_PER_HINT = 256;
+    // After each report of a node without a leader, a fifth of its clients try another node, and move if that one is
+    // current.
+    private static final int URGENT_REPORTS_MAX = 40;
     private static final long NODES_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final SessionServices.Topology topology;
@@ -19,6 +22,7 @@ final class TopologyNotices {
     private final boolean takesLeaderHints;
     private final boolean takesNodes;
     private int writes;
+    private int urgentReports;
     private long nodesDueNanos = System.nanoTime();
     private boolean reportedStale;
 
@@ -40,14 +44,18 @@ final class TopologyNotices {
     /** Sends the notices that are due. It needs no timer, because a client with a subscription sends a heartbeat every second. */
     void sendDue(boolean hasSubscription) {
         if (!takesNodes) return;
-        long staleMillis = topology.staleMillis().getAsLong();
+        long leaderlessMillis = topology.leaderlessMillis().getAsLong();
+        long staleMillis = Math.max(leaderlessMillis, topology.staleMillis().getAsLong());
         if (reportedStale != (staleMillis > 0))
             send(SessionProtocol.DATA_AGE_ID, ErrorCode.UNAVAILABLE, "", staleMillis);
         reportedStale = staleMillis > 0;
         if (!hasSubscription) return;
         List<NodeLoad> nodes = topology.nodes().get();
         long now = System.nanoTime();
-        if (nodes.size() < 2 || now - nodesDueNanos < 0) return;
+        if (leaderlessMillis == 0) urgentReports = 0;
+        boolean urgent = leaderlessMillis > 0 && urgentReports < URGENT_REPORTS_MAX;
+        if (nodes.size() < 2 || (!urgent && now - nodesDueNanos < 0)) return;
+        if (urgent) urgentReports++;
         nodesDueNanos = now + NODES_INTERVAL_NANOS;
         send(SessionProtocol.NODES_ID, ErrorCode.OVERLOADED, NodeLoad.format(nodes), 0);
     }

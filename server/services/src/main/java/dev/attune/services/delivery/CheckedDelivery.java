@@ -1,10 +1,12 @@
 package dev.attune.services.delivery;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.metrics.MetricsText;
@@ -18,6 +20,7 @@ import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.CallerDeadline;
+import dev.attune.services.concurrent.Futures;
 import dev.attune.services.concurrent.WaitingWrites;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.InstanceDirectory;
@@ -39,6 +42,7 @@ import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.LocalVoters;
 import dev.attune.services.votes.Poll;
 import dev.attune.services.votes.VotePeers;
+import dev.attune.services.votes.VoterCensus;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +123,7 @@ public final class CheckedDelivery implements InstanceDelivery {
                 order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX || !upgraded;
         if (votesInRollout && plan.allowsRollout()) {
             view.beforeWaiting();
+            warnOfUnannounced(view, scope);
             return rollouts.prepare(view, order, scope, writes);
         }
         return new PreparedWrite(
@@ -219,11 +224,26 @@ public final class CheckedDelivery implements InstanceDelivery {
         return rollouts.endReplaced(view, order, order.plan().toWrites());
     }
 
-    /** The other nodes announce their instances in the store, so a write that nobody reads needs no query. */
+    /** An announcement saves the query, but a missing one proves nothing. */
     private boolean mayHaveVoters(StoreView view, InstanceScope scope) {
-        return local.findPresence(scope) != VoterPresence.NONE
+        if (local.findPresence(scope) != VoterPresence.NONE
                 || !view.seenApplications().isEmpty()
-                || view.firstKey(InstanceSummary.range(scope)).isPresent();
+                || view.firstKey(InstanceSummary.range(scope)).isPresent()) return true;
+        VoterCensus census = peers.census();
+        VoterCensus.Count count = view.awaitOrAssume(() -> census.count(scope), census.predictEmpty());
+        if (count.withVoters().isEmpty()) Poll.warnOfSilence(count.silent());
+        return !count.withVoters().isEmpty();
+    }
+
+    /** A rollout finds only the instances of nodes that hold a lease. */
+    private void warnOfUnannounced(StoreView view, InstanceScope scope) {
+        VoterCensus.Count count = Futures.await(peers.census().count(scope));
+        Poll.warnOfSilence(count.silent());
+        for (String node : count.withVoters())
+            if (view.get(InstanceSummary.nodeKey(node)).isEmpty())
+                RequestWarnings.add(
+                        WarningCode.NOT_CHECKED,
+                        "the instances on node " + node + " have just connected, and may not have checked the release");
     }
 
     /** Only a public file can reach another application. */

@@ -55,7 +55,7 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
     }
 
     /**
-     * Returns the nodes to ask for votes, and the applications to expect. A read replica may be far away, so it is asked only if it has
+     * Returns the nodes that have announced themselves, and the applications to expect. A read replica may be far away, so it is asked only if it has
      * announced a voter.
      *
      * @param others as {@link InstancePeers#listOthers} returns them
@@ -67,6 +67,7 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
         });
         Set<String> applications = new HashSet<>();
         Set<String> unreachable = new HashSet<>();
+        Set<String> down = new HashSet<>();
         for (KeyValue each : summaries) {
             if (Boolean.FALSE.equals(InstanceSummary.decode(each.value()).voting())) continue;
             String node = InstanceSummary.parseNode(each.key());
@@ -75,8 +76,10 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
             if (serves) nodes.computeIfAbsent(node, replica -> new HashSet<>()).add(application);
             if (holdsLease(node) || node.equals(self) || each.leaseId() != 0) applications.add(application);
             else if (others.containsKey(node)) unreachable.add(application);
+            if (!serves && each.leaseId() == 0 && others.getOrDefault(node, false)) down.add(node);
         }
-        return new VoterRoster(nodes, applications, unreachable);
+        down.forEach(replica -> nodes.put(replica, Set.of()));
+        return new VoterRoster(nodes, applications, unreachable, down);
     }
 
     boolean holdsLease(String node) {

@@ -94,7 +94,9 @@ public final class Transactions {
             if (commit instanceof PlainCommit<T> plain && !plain.writes().isEmpty()) {
                 ListLimit.requireRoom(store, plain.writes());
                 Operation.Txn txn = new Operation.Txn(plain.conditions(), plain.writes(), List.of());
-                return TxnWriter.fitsOneCommand(txn) ? commitAsync(txn, plain.result(), again) : again;
+                if (!TxnWriter.fitsOneCommand(txn)) return again;
+                PendingCommit<T> planned = commitAsync(txn, plain.result(), again);
+                return worker -> view.checkAssumption().thenCompose(holds -> (holds ? planned : again).start(worker));
             }
             // A large plan must stay within the request that has reserved its memory.
             if (RequestMemory.isLarge()) return again;

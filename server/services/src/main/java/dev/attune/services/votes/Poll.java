@@ -1,7 +1,9 @@
 package dev.attune.services.votes;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.write.ForecastGroup;
 import dev.attune.rollout.write.NodeTally;
@@ -11,6 +13,7 @@ import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.RoundRequest.Step;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,10 +66,24 @@ public final class Poll implements AutoCloseable {
         return RoundRequest.toNumber(round);
     }
 
-    /** Returns the verdict on a proposal that was planned at this revision. Fails as soon as the caller has gone. */
+    /** Returns the verdict on a proposal that was planned at this revision. Warns of silent nodes. Fails as soon as the caller has gone. */
     public WriteVerdict vote(long plannedRevision) {
         revision = plannedRevision;
-        return awaitVerdict();
+        WriteVerdict verdict = awaitVerdict();
+        // A rejection does not wait for the other nodes.
+        if (verdict.tally().findObjection().isEmpty()) {
+            decision.listSilentNodes().forEach(peers.census()::recordSilence);
+            warnOfSilence(decision.listSilentNodes());
+        }
+        return verdict;
+    }
+
+    /** Warns the writer of nodes that could not be asked. */
+    public static void warnOfSilence(Collection<String> nodes) {
+        for (String each : nodes)
+            RequestWarnings.add(
+                    WarningCode.NODE_UNREACHABLE,
+                    "node " + each + " did not respond, so any instances on it have not checked the release");
     }
 
     /** Works like {@link #vote}, but the instances run only checks without side effects. */

@@ -10,6 +10,8 @@ public interface VotePeers {
     /** Returns what this node knows of the voters of a scope. */
     CompletableFuture<VoterRoster> readRoster(InstanceScope scope);
 
+    VoterCensus census();
+
     /** Calls {@link LocalVoters#respond} on a node. Fails if the node does not respond in time. */
     CompletableFuture<Bytes> callVoters(String node, Bytes request);
 }

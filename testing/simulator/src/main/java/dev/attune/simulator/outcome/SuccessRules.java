@@ -102,7 +102,17 @@ final class SuccessRules {
             return Optional.of(Excuse.STARTED_OR_STOPPED);
         if (admitted && hasVotedLate(instance, write)) return Optional.of(Excuse.LATE_VOTE);
         if (admitted && conditions.earlierSdks().contains(instance)) return Optional.of(Excuse.EARLIER_SDK);
-        return conditions.hasNodeFault(write) ? Optional.of(Excuse.NODE_FAULT) : Optional.empty();
+        return conditions.hasNodeFault(write) && (admitted || admitsGap(write, instance))
+                ? Optional.of(Excuse.NODE_FAULT)
+                : Optional.empty();
+    }
+
+    /** A rollout involves only the instances that it finds (guarantee R11). Any other write must say what it has missed. */
+    private boolean admitsGap(RecordedWrite write, String instance) {
+        return write.mode() == Mode.ROLLOUT
+                || write.response().namesSilentNode()
+                || write.response().unchecked().stream()
+                        .anyMatch(each -> evidence.listInstances(each).contains(instance));
     }
 
     /** Checks the instances of an application that has not applied the value, and that the response does not name. */
@@ -148,7 +158,7 @@ final class SuccessRules {
         // A rollout involves only the instances that are connected when it starts (guarantee R11).
         if (write.mode() == Mode.ROLLOUT && evidence.wasUnreachable(instance, write))
             return Optional.of(Excuse.UNREACHABLE);
-        if (write.mode() == Mode.ROLLOUT && conditions.hasNodeFault(write)) return Optional.of(Excuse.NODE_FAULT);
+        if (conditions.hasNodeFault(write) && admitsGap(write, instance)) return Optional.of(Excuse.NODE_FAULT);
         return write.response().outcome().isFinal() ? Optional.empty() : Optional.of(Excuse.LOST_RESPONSE);
     }
 

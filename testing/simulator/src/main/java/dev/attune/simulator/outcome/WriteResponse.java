@@ -25,6 +25,8 @@ public record WriteResponse(
             "unconfirmed by [^;]*|no vote from [^;(]*|no instance of [^;]* checked|\\w+/[^;]* abstained");
     private static final Pattern ALL_UNCHECKED = Pattern.compile("no instance (has )?checked");
 
+    private static final Pattern SILENT_NODE = Pattern.compile("node \\S+ did not respond|the instances on node ");
+
     public WriteResponse {
         unchecked = Set.copyOf(unchecked);
     }
@@ -45,6 +47,11 @@ public record WriteResponse(
         boolean isUnpublished() {
             return this == REFUSED || this == BUSY;
         }
+    }
+
+    /** Returns whether it says that the instances of a node were left out. */
+    boolean namesSilentNode() {
+        return SILENT_NODE.matcher(text).find();
     }
 
     /** Reads the summary and the warnings of a successful write, which these applications read. */

@@ -68,8 +68,18 @@ final class OutcomeCheckerTest {
     }
 
     @Test
-    void failureOfAnInstanceThatTheResponseOmits_needsANodeFaultDuringTheWrite() {
+    void failureOfAnInstanceThatTheResponseOmits_isReportedDespiteANodeFault() {
         succeed(1, 0);
+        did(ONE, Kind.APPLIED);
+        did(TWO, Kind.FAILED);
+        nodeFaults.add(new RunConditions.FaultPeriod(90, 110));
+        expect(Violation.Kind.OBJECTION_IGNORED);
+    }
+
+    @Test
+    void failureOnANodeThatTheResponseNames_needsANodeFaultDuringTheWrite() {
+        write(WriteResponse.parseSuccess(2, "applied on 1 of 1 instances; node n2 did not respond", List.of()));
+        list("new", NEW, true);
         did(ONE, Kind.APPLIED);
         did(TWO, Kind.FAILED);
         nodeFaults.add(new RunConditions.FaultPeriod(20, 90));

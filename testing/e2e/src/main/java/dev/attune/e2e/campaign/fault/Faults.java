@@ -51,7 +51,7 @@ final class Faults {
             case KILL_ALL, STOP_ALL -> restartAll(kind == ProcessFaultKind.STOP_ALL, random);
             case STALLED_DISK -> stalledDisk(takeAny(random), random);
             case PAUSE -> pause(takeAny(random), random);
-            case CUT, CUT_FROM_ALL, ONE_WAY, SILENT, LOSS -> network(kind, random);
+            case CUT, CUT_LINK, CUT_FROM_ALL, ONE_WAY, SILENT, LOSS -> network(kind, random);
             case FULL_DISK -> fullDisk(takeAny(random), random);
             case LOST_DISK -> damaged(random, node -> true, node -> node.disk().lose());
             case OLD_DISK -> oldDisk(random);
@@ -150,6 +150,10 @@ final class Faults {
         boolean deaf = random.nextBoolean();
         try (FirewallRules wall = node.wall()) {
             if (kind == ProcessFaultKind.LOSS) wall.lose(20);
+            if (kind == ProcessFaultKind.CUT_LINK) {
+                String other = others.get(random.nextInt(others.size()));
+                wall.dropFrom(other).dropTo(other);
+            }
             if (kind == ProcessFaultKind.CUT_FROM_ALL)
                 wall.dropFrom(Lan.CLIENTS).dropTo(Lan.CLIENTS);
             for (String other : others) {

@@ -8,6 +8,7 @@ public enum ProcessFaultKind {
     STOP_ALL(Needs.NOTHING, "all nodes stopped (SIGTERM), and then started again"),
     PAUSE(Needs.NOTHING, "stopped (SIGSTOP), then going on as if nothing had been"),
     CUT(Needs.NAMESPACES, "cut off from the other nodes, connections reset"),
+    CUT_LINK(Needs.NAMESPACES, "cut off from only one other node, packets vanish"),
     CUT_FROM_ALL(Needs.NAMESPACES, "cut off from everybody, packets vanish"),
     ONE_WAY(Needs.NAMESPACES, "hears the others and is not heard, or the other way round"),
     SILENT(Needs.NAMESPACES, "its connections with other nodes go silent, new ones would work"),
@@ -47,7 +48,17 @@ public enum ProcessFaultKind {
     /** Returns whether a cluster of one node can have this fault, and survive it. */
     public boolean suitsSingleNode() {
         return switch (this) {
-            case CUT, ONE_WAY, SILENT, LOST_DISK, OLD_DISK, TRANSFER, REPLACE, KILL_LEADER, KILL_ALL, STOP_ALL -> false;
+            case CUT,
+                    CUT_LINK,
+                    ONE_WAY,
+                    SILENT,
+                    LOST_DISK,
+                    OLD_DISK,
+                    TRANSFER,
+                    REPLACE,
+                    KILL_LEADER,
+                    KILL_ALL,
+                    STOP_ALL -> false;
             default -> true;
         };
     }

@@ -29,7 +29,7 @@ final class ResponseReader {
 
     /** Returns the summary and the warnings of a successful or open write. */
     static String readNotes(HttpResponse<String> response) {
-        return Stream.of("Attune-Delivery", "Attune-Warning")
+        return Stream.of("Attune-Delivery", "Attune-Warning", "Attune-Coded-Warnings")
                 .flatMap(each -> response.headers().allValues(each).stream())
                 .collect(Collectors.joining("; "));
     }

@@ -119,6 +119,7 @@ export async function call<T>(method: string, path: string, options: RequestOpti
   if (options.token) headers["Authorization"] = `Bearer ${options.token}`;
   const text = typeof options.body === "string" || options.body instanceof Uint8Array;
   if (options.body !== undefined) headers["Content-Type"] = text ? "text/plain; charset=utf-8" : "application/json";
+  const lost = method === "GET" || WITHOUT_EFFECT.test(path) ? "UNREACHABLE" : "OUTCOME_UNKNOWN";
   let answer: Response;
   try {
     answer = await fetch(withQuery(path, options.query), {
@@ -129,10 +130,10 @@ export async function call<T>(method: string, path: string, options: RequestOpti
     });
   } catch (failure) {
     if (options.signal?.aborted) throw failure;
-    throw new Problem(0, method === "GET" || WITHOUT_EFFECT.test(path) ? "UNREACHABLE" : "OUTCOME_UNKNOWN", "");
+    throw new Problem(0, lost, "");
   }
 
-  if (!answer.ok) throw await problem(answer);
+  if (!answer.ok) throw await problem(answer, lost);
   const warning = answer.headers.get("Attune-Warning");
   if (warning) options.onWarning?.(warning);
   const coded = answer.headers.get("Attune-Coded-Warnings");
@@ -161,12 +162,11 @@ async function awaitOutcome(address: string): Promise<void> {
   throw new Problem(412, "FAILED_PRECONDITION", `${outcome}: ${rollout.reason}`);
 }
 
-async function problem(answer: Response): Promise<Problem> {
-  try {
-    const said = (await answer.json()) as { code: string; detail: string; next?: string };
-    return new Problem(answer.status, said.code, said.detail, said.next);
-  } catch {
-    // Something between us and the node answered.
-    return new Problem(answer.status, answer.status >= 500 ? "UNREACHABLE" : "INTERNAL", answer.statusText);
-  }
+/** @param lost the code of a lost connection */
+async function problem(answer: Response, lost: string): Promise<Problem> {
+  const said = (await answer.json().catch(() => null)) as { code?: string; detail?: string; next?: string } | null;
+  if (said?.code && said.detail !== undefined) return new Problem(answer.status, said.code, said.detail, said.next);
+  // A proxy answered. With these statuses, the node may have received the request.
+  if (answer.status === 502 || answer.status === 504) return new Problem(answer.status, lost, answer.statusText);
+  return new Problem(answer.status, answer.status >= 500 ? "UNREACHABLE" : "INTERNAL", answer.statusText);
 }

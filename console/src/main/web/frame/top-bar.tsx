@@ -1,5 +1,8 @@
 import { useEstate } from "../api/estate";
-import { useHealth } from "../api/health";
+import { api } from "../api/http";
+import { useLive } from "../api/live";
+import { countProblems, useProblems } from "../api/problems";
+import type { Cluster } from "../api/types";
 import { currentUser } from "../api/rights";
 import { environmentTone } from "../components/environment";
 import { at, type Here } from "../components/here";
@@ -74,15 +77,29 @@ function RunningRollouts() {
 }
 
 function ServerHealth() {
-  const { value, problem } = useHealth();
+  const { value, problem } = useProblems();
+  const cluster = useLive<Cluster>(value?.includesNodes ? api`cluster` : undefined).value;
   const summary = useEstate().value?.cluster;
-  // A scoped token may not read the members, and gets only a summary.
-  if (problem?.code === "PERMISSION_DENIED" && summary)
-    return <Pill tone={summary === "healthy" ? "done" : "warning"} label={t.clusterIs[summary]} />;
   if (problem) return <Pill tone="warning" label={t.healthUnknown} />;
-  return value ? (
+  if (!value) return null;
+  const count = countProblems(value);
+  if (count > 0)
+    return (
+      <a href={at.home}>
+        <Pill tone="warning" label={cluster && !cluster.leader ? t.noLeader : t.problemCount(count)} />
+      </a>
+    );
+  // A scoped token may not read the members, and gets only a summary.
+  if (!value.includesNodes)
+    return (
+      <Pill
+        tone={summary === "healthy" ? "done" : "warning"}
+        label={summary ? t.clusterIs[summary] : t.healthUnknown}
+      />
+    );
+  return cluster ? (
     <a href={at.cluster}>
-      <Pill tone={value.fine ? "done" : "warning"} label={value.words} />
+      <Pill tone="done" label={t.serversHealthy(cluster.members.length)} />
     </a>
   ) : null;
 }

@@ -77,6 +77,7 @@ const VERBS: Record<string, string> = {
   "do-commit": "提交",
   stage: "下一批",
   start: "开始",
+  status: "状态",
   read: "读取",
   end: "退出",
   link: "登录链接",

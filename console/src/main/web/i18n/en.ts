@@ -6,8 +6,9 @@ const many = (count: number, one: string, more = `${one}s`) =>
 export const en = {
   // Shared
   noLeader: "No leader",
-  alarms: (count: number) => `${many(count, "server alarm")}`,
-  silentNodes: (nodes: string) => `Unresponsive: ${nodes}`,
+  problemCount: (count: number) => many(count, "problem"),
+  problemList: "Problems",
+  advice: "Advice",
   serversHealthy: (count: number) => `${count} of ${many(count, "server")} healthy`,
   needsPermission: (verb: string) => `Requires the “${verb}” permission.`,
   rollout: (number: number) => `Rollout ${number}`,
@@ -371,6 +372,7 @@ export const en = {
     "instances-died": "Instances died",
     "start-failed": "Start failed",
     "tuning-alert": "Tuning alert",
+    problem: "Problem",
   },
   keepIfEmpty: "Leave empty to keep it.",
   signingKey: "Signing key",
@@ -635,8 +637,6 @@ export const en = {
   transferLeadership: "Transfer leadership",
   transferEffect: (node: string) =>
     `${node} becomes the leader. Writes pause briefly, and application metrics start again.`,
-  levelAvailable: (level: number, newest: number) =>
-    `The cluster uses the defaults of compatibility level ${level}. To see what level ${newest} changes, run: attune cluster level`,
   downloadBackup: "Download backup",
   roles: { leader: "Leader", voter: "Voter", learner: "Learner", witness: "Witness" },
   position: (term: number, revision: number) => `Term ${term}, revision ${revision.toLocaleString("en")}.`,

@@ -4,8 +4,9 @@ import type { Words } from "./en";
 export const zh: Words = {
   // Shared
   noLeader: "没有主节点",
-  alarms: (count) => `${count} 个服务端告警`,
-  silentNodes: (nodes) => `无响应：${nodes}`,
+  problemCount: (count) => `${count} 个问题`,
+  problemList: "问题",
+  advice: "建议",
   serversHealthy: (count) => `${count}/${count} 个节点正常`,
   needsPermission: (verb) => `需要“${verb}”权限。`,
   rollout: (number) => `发布单 #${number}`,
@@ -365,6 +366,7 @@ export const zh: Words = {
     "instances-died": "实例异常退出",
     "start-failed": "实例启动失败",
     "tuning-alert": "调优告警",
+    problem: "持续的问题",
   },
   keepIfEmpty: "留空表示不修改。",
   signingKey: "签名密钥",
@@ -608,8 +610,6 @@ export const zh: Words = {
   // Cluster
   transferLeadership: "切换主节点",
   transferEffect: (node) => `${node} 将成为主节点。写入会短暂暂停，应用指标将重新采集。`,
-  levelAvailable: (level, newest) =>
-    `集群使用兼容级别 ${level} 的默认行为。要查看级别 ${newest} 的变化，请运行：attune cluster level`,
   downloadBackup: "下载备份",
   roles: { leader: "主节点", voter: "投票成员", learner: "学习者", witness: "见证者" },
   position: (term, revision) => `任期 ${term}，修订号 ${revision}。`,

@@ -1,24 +1,25 @@
 import { useHealth } from "../api/health";
 import { api } from "../api/http";
-import { mutate, useLive } from "../api/live";
+import { mutate } from "../api/live";
 import { isSilent } from "../api/members";
+import { useProblems } from "../api/problems";
 import { checkAdministrator } from "../api/rights";
-import type { Level, Member } from "../api/types";
+import type { Member } from "../api/types";
+import { ProblemCard } from "../components/problems";
 import { Button } from "../ui/button";
 import { Card, Stat } from "../ui/card";
 import { confirmAction } from "../ui/dialog";
 import { Page } from "../ui/page";
 import { Shown } from "../ui/shown";
-import { Notice, Pill } from "../ui/status";
+import { Pill } from "../ui/status";
 import { Table } from "../ui/table";
-import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 
 const FREE_DISK_WARNING = 0.15;
 
 export function ServersPage() {
   const health = useHealth(2);
-  const level = useLive<Level>(api`cluster/level`).value;
+  const problems = useProblems();
   const blocked = checkAdministrator();
   const transfer = (to: string) =>
     confirmAction({
@@ -31,15 +32,10 @@ export function ServersPage() {
       title={t.servers}
       actions={<Button icon="download" label={t.downloadBackup} blocked={blocked} href={api`cluster/snapshot`} />}
     >
+      <ProblemCard of={problems} withAdvice />
       <Shown of={health}>
         {({ cluster, members, spare }) => (
           <>
-            {cluster.alarms.map((alarm) => (
-              <Notice tone="warning">{localize(alarm)}</Notice>
-            ))}
-            {level && level.level < level.newest && (
-              <Notice tone="active">{t.levelAvailable(level.level, level.newest)}</Notice>
-            )}
             <div class="fields">
               <Stat label={t.roles.leader} value={cluster.leader ?? t.noLeader}>
                 {t.position(cluster.term, cluster.revision)}

@@ -4,9 +4,19 @@ import files from "./zh/files.json";
 import instances from "./zh/instances.json";
 import metrics from "./zh/metrics.json";
 import policies from "./zh/policies.json";
+import problems from "./zh/problems.json";
 import rollouts from "./zh/rollouts.json";
 import tuning from "./zh/tuning.json";
 
-export const catalog: Catalog = { ...common, ...files, ...instances, ...metrics, ...policies, ...rollouts, ...tuning };
+export const catalog: Catalog = {
+  ...common,
+  ...files,
+  ...instances,
+  ...metrics,
+  ...policies,
+  ...problems,
+  ...rollouts,
+  ...tuning,
+};
 
 export const toChinese = createTranslator(catalog);

@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { BASE } from "../../api/base";
 import { api, invalidInput, read } from "../../api/http";
 import { mutate } from "../../api/live";
 import type { Channel } from "../../api/types";
@@ -16,9 +17,12 @@ const SIGNED_TYPES = ["webhook", "dingtalk", "feishu"];
 export function ChannelDialog({ env, channel }: { env: string; channel?: Channel }) {
   const [type, setType] = useState(channel?.type ?? "webhook");
   const names = t.eventTypes;
-  const [events = type === "spring-cloud-bus" ? ["release", "canary"] : Object.keys(names), setEvents] = useState(
-    channel?.events,
-  );
+  const [
+    events = type === "spring-cloud-bus"
+      ? ["release", "canary"]
+      : Object.keys(names).filter((name) => name !== "problem"),
+    setEvents,
+  ] = useState(channel?.events);
   const keepsSecrets = channel?.type === type;
   const help = keepsSecrets ? t.keepIfEmpty : undefined;
   const save = async (values: FormValues) => {
@@ -31,6 +35,7 @@ export function ChannelDialog({ env, channel }: { env: string; channel?: Channel
       url: values.text("url") || undefined,
       signingKey: values.text("signingKey") || undefined,
       applications: values.list("applications"),
+      consoleUrl: channel ? undefined : location.origin + BASE,
     };
     const { signingKey } = await mutate<{ signingKey: string | null }>(
       "PUT",

@@ -33,8 +33,15 @@ interface Item {
   run?: () => void;
 }
 
+interface Props {
+  estate: Estate;
+  inventory: Inventory[];
+  /** Whether everything was read, and there is no problem. */
+  mayBeClear: boolean;
+}
+
 /** Everything that waits for a person or is in progress, with one action for each. */
-export function Attention({ estate, inventory }: { estate: Estate; inventory: Inventory[] }) {
+export function Attention({ estate, inventory, mayBeClear }: Props) {
   const drafts = useDrafts().map(({ file }): Item => ({
     status: { tone: "idle", label: t.draft },
     env: file.environment,
@@ -52,6 +59,7 @@ export function Attention({ estate, inventory }: { estate: Estate; inventory: In
     ...inventory.flatMap(listRestarts),
     ...drafts,
   ];
+  if (items.length === 0 && !mayBeClear) return null;
   return (
     <Card
       title={t.needsAttention}

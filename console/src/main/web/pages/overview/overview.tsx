@@ -1,8 +1,10 @@
 import { useEstate } from "../../api/estate";
+import { countProblems, useProblems } from "../../api/problems";
 import { checkPermission } from "../../api/rights";
 import { FreezeNotice, useEnvironmentNames } from "../../components/environment";
 import { at } from "../../components/here";
 import { NewFileDialog } from "../../components/new-file";
+import { ProblemCard } from "../../components/problems";
 import { exportPath } from "../../transfer/archive";
 import { CloneDialog, ImportDialog } from "../../transfer/import";
 import { Button } from "../../ui/button";
@@ -23,10 +25,14 @@ export function OverviewPage({ env }: { env: string }) {
   const estate = useEstate();
   const environments = useEnvironmentNames();
   const inventory = useInventory(environments);
-  if (estate.value?.environments.length === 0) return <StartPage env="" />;
+  const problems = useProblems();
+  const count = problems.value && countProblems(problems.value);
+  const checked = count === 0 && !problems.problem && inventory.value !== undefined && !inventory.problem;
+  if (estate.value?.environments.length === 0 && !count) return <StartPage env="" />;
   const isNew = inventory.value?.every(({ counts }) => counts.length === 0);
   return (
     <Page title={t.overview} actions={<CreateButtons env={env} />}>
+      <ProblemCard of={problems} />
       <Shown of={estate}>
         {(now) => (
           <>
@@ -35,7 +41,7 @@ export function OverviewPage({ env }: { env: string }) {
                 {t.noInstances}
               </Notice>
             )}
-            <Attention estate={now} inventory={inventory.value ?? []} />
+            <Attention estate={now} inventory={inventory.value ?? []} mayBeClear={checked} />
             <ApplicationMatrix env={env} environments={environments} inventory={inventory} portion={12} />
             <RecentWrites env={env} environments={environments} />
           </>

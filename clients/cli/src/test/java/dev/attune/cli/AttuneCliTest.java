@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command against a server of the JDK that answers what the test says. */
 final class AttuneCliTest {
@@ -437,6 +438,36 @@ final class AttuneCliTest {
         assertThat(run("", "token", "create", "ci", "--role", "reader", "--to", "ci-token"))
                 .isEqualTo(1);
         assertThat(err()).contains("ci-token: already exists");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {502, 504})
+    void proxyThatLosesTheNode_isALostConnection(int status) {
+        AtomicInteger attempts = new AtomicInteger();
+        replace(exchange -> {
+            if (attempts.incrementAndGet() <= 3) reply(exchange, status, "<html>Bad Gateway</html>");
+            else reply(exchange, 200, "{\"tokens\": []}");
+        });
+        environment.put("ATTUNE_ENDPOINTS", url());
+
+        assertThat(run("", "kv", "put", "a", "1")).isEqualTo(7);
+        assertThat(err()).contains("a proxy", "may or may not").doesNotContain("<html>");
+        assertThat(attempts).hasValue(1);
+        assertThat(run("", "token", "list")).isZero();
+    }
+
+    @Test
+    void doctor_diagnosesTheMembersOfAVersionWithoutAListOfProblems() {
+        replace(exchange -> {
+            if (exchange.getRequestURI().getPath().endsWith("/members"))
+                reply(exchange, 200, "{\"members\": [{\"id\": \"n2\"}]}");
+            else reply(exchange, 404, "{\"code\": \"NOT_FOUND\"}");
+        });
+        environment.put("ATTUNE_ENDPOINTS", url());
+
+        assertThat(run("", "cluster", "doctor")).isEqualTo(1);
+        assertThat(out()).contains("n2 does not answer");
+        assertThat(err()).contains("only the nodes were checked");
     }
 
     @Test

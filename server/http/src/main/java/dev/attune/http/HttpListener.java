@@ -188,6 +188,13 @@ public final class HttpListener implements AutoCloseable {
 
     private void authorize(
             HttpServerRequest raw, RouteTable.Resolution found, Map<String, String> query, Principal principal) {
+        // A route can share the WebSocket's path. This follows authentication, because the SDK sends such a request to
+        // learn why its token is refused.
+        if (raw.headers().contains("Sec-WebSocket-Key")
+                && table.webSocketAt(String.valueOf(raw.path())).isPresent()) {
+            refuse(raw, upgradeRequired());
+            return;
+        }
         Route route = java.util.Objects.requireNonNull(found.route());
         if (route.verbs().isEmpty()) principal.require(route.permission());
         else requireVerbs(principal, route, found.parameters());
@@ -384,14 +391,17 @@ public final class HttpListener implements AutoCloseable {
                             "This path does not support this method (expected: " + allowed + ").",
                             "See /openapi.json.")
                     .header("Allow", allowed);
-        if (table.webSocketAt(String.valueOf(raw.path())).isPresent())
-            return Problems.reply(
-                            426,
-                            ErrorCode.INVALID_ARGUMENT,
-                            "This path takes WebSocket connections only; a proxy between may have dropped the upgrade.",
-                            "Let the proxy pass the headers Upgrade and Connection on.")
-                    .header("Upgrade", "websocket");
+        if (table.webSocketAt(String.valueOf(raw.path())).isPresent()) return upgradeRequired();
         return Problems.reply(ErrorCode.NOT_FOUND, "No such path; see /openapi.json.");
+    }
+
+    private static Reply upgradeRequired() {
+        return Problems.reply(
+                        426,
+                        ErrorCode.INVALID_ARGUMENT,
+                        "This path takes WebSocket connections only; a proxy between may have dropped the upgrade.",
+                        "Let the proxy pass the headers Upgrade and Connection on.")
+                .header("Upgrade", "websocket");
     }
 
     private static int statusOf(Throwable failure) {

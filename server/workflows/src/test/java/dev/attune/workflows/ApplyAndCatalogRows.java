@@ -6,6 +6,7 @@ import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.apply.SourceStatusRequest;
 import dev.attune.api.apply.SourceStopRequest;
 import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.catalog.CatalogRequest;
@@ -81,6 +82,10 @@ final class ApplyAndCatalogRows {
                 "ApplyService.recordCommit/3",
                 edit,
                 by -> apply.recordCommit(by, source, new AppliedCommit("0".repeat(40), "", List.of())));
+        matrix.row(
+                "ApplyService.recordStatus/3",
+                Set.of(Verb.EDIT),
+                by -> apply.recordStatus(by, source, new SourceStatusRequest("ok", 1L)));
         CatalogService catalog = new CatalogService(reads, files.reader(), audit);
         matrix.row("CatalogService.describe/3", Set.of(Verb.READ), by -> catalog.describe(by, "prod", "orders"));
         matrix.row(

@@ -96,7 +96,7 @@ final class ConsoleLoad {
 
     private void openConsoles() {
         for (int user = 0; user < USERS; user++) {
-            poll(5, () -> read(List.of("whoami", "attention", "cluster", "cluster/members")));
+            poll(5, () -> read(List.of("whoami", "attention", "cluster", "problems")));
             poll(10, () -> read(List.of("tune/kill-switch")));
         }
         for (int user = 0; user < OVERVIEWS; user++) poll(15, this::loadOverview);

@@ -184,7 +184,10 @@ public final class ApiClient {
                 failure = new AttuneException(
                         ErrorCode.UNAVAILABLE,
                         "no node answers at " + base()
-                                + "; start one with 'attune server', or give another address with --endpoints",
+                                + EndpointProxy.find(base())
+                                        .map(proxy -> " through the proxy " + proxy)
+                                        .orElse(
+                                                "; start one with 'attune server', or give another address with --endpoints"),
                         e);
             } catch (SSLHandshakeException e) {
                 // Nothing was sent, and a retry would get the same certificate.
@@ -290,7 +293,8 @@ public final class ApiClient {
                 : TimedResponseBody.withReadTimeout(connection.timeout());
     }
 
-    private URI base() {
+    /** Returns the endpoint that has responded last, or is tried next. */
+    public URI base() {
         return connection.endpoints().get(endpoint);
     }
 
@@ -311,7 +315,8 @@ public final class ApiClient {
         }
     }
 
-    private static AttuneException problem(HttpResponse<InputStream> response) {
+    /** @throws IOException if a proxy has lost its connection to the node, which may have received the request */
+    private static AttuneException problem(HttpResponse<InputStream> response) throws IOException {
         byte[] text;
         try (InputStream body = response.body()) {
             text = body.readNBytes(PROBLEM_BYTES_MAX);
@@ -326,6 +331,9 @@ public final class ApiClient {
             problem = new Problem("", "", response.statusCode(), "", "", "", "");
         }
         ErrorCode code = codeOf(problem.code(), response.statusCode());
+        if ((response.statusCode() == 502 || response.statusCode() == 504)
+                && !code.name().equals(problem.code()))
+            throw new IOException("a proxy got no response from the node (HTTP " + response.statusCode() + ")");
         String title = problem.title().isEmpty() ? "HTTP status " + response.statusCode() : problem.title();
         String detail = problem.detail();
         // The server's advice is the same for every error of a code, and is written for HTTP clients.

@@ -9,6 +9,7 @@ import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceStatusRequest;
 import dev.attune.api.apply.SourceStopRequest;
 import dev.attune.api.apply.SourceStopResponse;
 import dev.attune.api.apply.SourceUpdate;
@@ -179,6 +180,16 @@ public final class SourceClient {
         } catch (AttuneException e) {
             // A node of an earlier version lacks the route.
             if (e.code() != ErrorCode.NOT_FOUND) throw e;
+        }
+    }
+
+    /** Reports the result of a round, and returns whether it was stored. A node of an earlier version lacks the route. */
+    public boolean tryReportStatus(SourceStatusRequest status) {
+        try {
+            client.call(ApiRequest.json("POST", path.resolve("status"), status));
+            return true;
+        } catch (AttuneException e) {
+            return false;
         }
     }
 

@@ -39,11 +39,19 @@ final class ConnectFailureMessages {
         return reason.endsWith(TIMED_OUT) || reason.endsWith(Dial.CLOSED_IN_HANDSHAKE);
     }
 
+    private static String explain(int status) {
+        return switch (status) {
+            case 426 -> " (a proxy must forward the headers Upgrade and Connection)";
+            case 502, 504 -> " (a proxy got no response from the node)";
+            default -> " (expected: an Attune server)";
+        };
+    }
+
     static String reason(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) root = root.getCause();
         if (root instanceof AttuneException known) return String.valueOf(known.getMessage());
-        if (root instanceof NotUpgradedException) return root.getMessage() + " (expected: an Attune server)";
+        if (root instanceof NotUpgradedException answer) return root.getMessage() + explain(answer.status());
         if (root instanceof SocketTimeoutException) return TIMED_OUT;
         if (root instanceof UnknownHostException) return "unknown host";
         if (root instanceof ConnectException) return "not reachable";

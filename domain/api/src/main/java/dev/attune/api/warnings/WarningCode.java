@@ -8,6 +8,7 @@ public enum WarningCode {
     MATCHES_NOTHING,
 
     // Instances
+    INSTANCES_REFUSED,
     NODE_UNREACHABLE,
 
     // Contents and their sources

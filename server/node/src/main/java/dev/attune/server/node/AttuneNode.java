@@ -52,7 +52,6 @@ import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
-import dev.attune.services.concurrent.Futures;
 import dev.attune.services.delivery.CheckedDelivery;
 import dev.attune.services.facade.ClusterView;
 import dev.attune.services.facade.Services;
@@ -324,8 +323,7 @@ public final class AttuneNode implements AutoCloseable {
         AccessKeys signing = access.mount(table, secrets, audit);
         InstanceDirectory directory = instanceWiring.directory();
         PolicyTexts policies = new PolicyTexts(metricStep);
-        InstanceReader connected =
-                (environment, application, level) -> Futures.await(directory.list(environment, application, level));
+        InstanceReader connected = new ClusterInstanceReader(directory, problems.monitor());
         CheckedDelivery votes = new CheckedDelivery(
                 core.keyspace(),
                 directory,

@@ -14,6 +14,7 @@ import dev.attune.services.problems.ProblemRoutes;
 import dev.attune.services.problems.ProblemService;
 import dev.attune.services.problems.ProblemSources;
 import dev.attune.transport.PeerTransport;
+import dev.attune.workflows.apply.FailingSources;
 import java.time.Clock;
 import java.util.stream.Stream;
 
@@ -77,6 +78,11 @@ final class ProblemWiring {
             long checkedMillis = monitor.latestMillis();
             if (checkedMillis > 0) recorder.record(monitor.latest(), checkedMillis);
         });
-        leader.every(3_600, "problem-retention", () -> tokens.trim(clock.millis()));
+        FailingSources sources = new FailingSources(store);
+        shared.add("sources", sources);
+        leader.every(3_600, "problem-retention", () -> {
+            tokens.trim(clock.millis());
+            sources.trim(clock.millis());
+        });
     }
 }

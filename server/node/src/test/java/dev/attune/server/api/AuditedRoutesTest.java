@@ -56,6 +56,7 @@ final class AuditedRoutesTest {
             Map.entry("submitSourceChange", "change.create"),
             Map.entry("updateSource", "source.update"),
             Map.entry("recordSourceCommit", "source.commit"),
+            Map.entry("recordSourceStatus", "source.status"),
             Map.entry("stopSourceRollout", "rollout.rolling-back"),
             Map.entry("putEnvironment", "environment.put"),
             Map.entry("deleteEnvironment", "environment.delete"),
@@ -231,6 +232,7 @@ final class AuditedRoutesTest {
         String files = "[{\"path\":\"a/default/a.txt\",\"origin\":\"a\",\"base64\":\"YQ==\"}]";
         as.done("POST", "/api/v1/envs/applied/vote", body("voted.txt", "a"));
         as.done("POST", source + "/commit", "{\"id\":\"" + "0".repeat(40) + "\",\"branch\":\"\",\"ancestors\":[]}");
+        as.done("POST", source + "/status", "{\"result\":\"invalid\"}");
         as.done("POST", source + "/stop", "{\"rollout\":1}");
         as.done("POST", source + "/compare", "{\"files\":" + files + "}");
         as.done("POST", source + "/vote", "{\"release\":false,\"changes\":[" + files + "]}");

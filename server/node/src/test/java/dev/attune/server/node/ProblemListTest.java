@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.client.AttuneClient;
 import dev.attune.consensus.MemberId;
 import dev.attune.harness.rest.RestClient;
@@ -16,6 +17,7 @@ import dev.attune.services.problems.TaskFailures;
 import dev.attune.tuning.signal.Steps;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +84,10 @@ final class ProblemListTest {
 
     @Test
     void expiringToken_isNamedBeforeAndAfter_toThoseWhoMayReadTheApplication() throws Exception {
-        call("PUT", "envs/expiry/apps/orders/files/a.yaml", "v: 1");
+        assertThat(write("expiry/apps/shared/files/db.properties", "v=1")).isEmpty();
+        call("PUT", "envs/expiry/apps/shared/files/db.properties/settings", "{'public': true}");
+        assertThat(write("expiry/apps/orders/files/a.properties", "attune.import=shared/db.properties"))
+                .isEmpty();
         RestClient team = logIn(grant("expiry", "orders"));
         RestClient others = logIn(grant("expiry", "billing"));
         try (AttuneClient client =
@@ -96,6 +101,11 @@ final class ProblemListTest {
             assertThat(list(team, "")).containsExactly("problem clients-refused");
             assertThat(list(others, "")).isEmpty();
             assertThat(call("GET", "problems", "").toString()).contains("their token shop expired");
+            assertThat(write("expiry/apps/shared/files/db.properties", "v=2"))
+                    .contains("instances-refused", "expiry/orders");
+            assertThat(write("expiry/apps/orders/files/new.properties", "w=1")).contains("instances-refused");
+            assertThat(write("expiry/apps/shared/files/unread.properties", "v=2"))
+                    .isEmpty();
         }
         advance(Duration.ofMinutes(3));
         awaitList("expiry/");
@@ -190,6 +200,24 @@ final class ProblemListTest {
         awaitList("paused/", "problem rollout-paused");
         call("POST", "envs/paused/rollouts/1/abort", "");
         awaitList("paused/");
+    }
+
+    @Test
+    void failureOfASourceWhoseCommandHasStopped_expires() throws Exception {
+        for (int round = 0; round < 5; round++) {
+            call("POST", "envs/source/sources/git/status", "{'result': 'unreadable', 'everySeconds': 120}");
+            advance(Duration.ofMinutes(3));
+            awaitList("source/", "problem apply-failing");
+        }
+        advance(Duration.ofMinutes(10));
+        awaitList("source/");
+    }
+
+    /** Returns the warnings of a write. */
+    private String write(String path, String content) throws Exception {
+        HttpResponse<String> response = admin.send("PUT", "/api/v1/envs/" + path, content);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        return response.headers().firstValue(CodedWarning.HEADER).orElse("");
     }
 
     private void advance(Duration time) {

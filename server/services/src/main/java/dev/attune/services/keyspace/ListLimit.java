@@ -39,6 +39,7 @@ public final class ListLimit {
             new Kind("metric settings", "signals/", 1, METRIC_PERCENT),
             new Kind("environment descriptions", "catalog/env/", 2, WRITABLE_PERCENT),
             new Kind("application descriptions", "catalog/app/", 3, WRITABLE_PERCENT),
+            new Kind("failures of sources", "apply/failure/", 2, METRIC_PERCENT),
             new Kind("paths of managed files", "apply/file/", 3, WRITABLE_PERCENT),
             new Kind("pins, kill switches and policy states", "tune/pin/", 1, WRITABLE_PERCENT),
             new Kind("pins, kill switches and policy states", "tune/pause/", 1, EMERGENCY_PERCENT),

@@ -92,6 +92,7 @@ public final class WriteEffects {
 
     private List<CodedWarning> listWarnings(StoreView view, List<FileMove> moves, List<KeyEdit> named, int enough) {
         Map<Coordinate, FileMove> byFile = moves.stream().collect(Collectors.toMap(FileMove::file, each -> each));
+        RefusedReaders.warn(view, instances, byFile.keySet());
         MissedVersionFinder finder = new MissedVersionFinder(instances, store.compatibilityLevel());
         List<CodedWarning> warnings = new ArrayList<>();
         for (FileMove move : moves) {

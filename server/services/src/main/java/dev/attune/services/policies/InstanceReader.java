@@ -13,4 +13,9 @@ public interface InstanceReader {
 
     /** Returns the records without their read keys, ordered by id. Fails if the store cannot be read at this level. */
     FleetView<List<InstanceRecord>> list(String environment, String application, ReadLevel level);
+
+    /** Returns the applications whose instances were refused because of their token, a few seconds ago. Does not block. */
+    default List<String> listRefused(String environment) {
+        return List.of();
+    }
 }

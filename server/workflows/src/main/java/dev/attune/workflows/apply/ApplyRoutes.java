@@ -12,6 +12,7 @@ import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceStatusRequest;
 import dev.attune.api.apply.SourceStopRequest;
 import dev.attune.api.apply.SourceStopResponse;
 import dev.attune.api.apply.SourceUpdate;
@@ -87,6 +88,9 @@ public final class ApplyRoutes implements Routes {
         table.add(post("/commit", "recordSourceCommit", AppliedCommit.class, service::recordCommit)
                 .returns(200, AppliedCommit.class)
                 .summary("Stores the Git commit that the source has applied."));
+        table.add(post("/status", "recordSourceStatus", SourceStatusRequest.class, service::recordStatus)
+                .returns(200, SourceStatusRequest.class)
+                .summary("Reports whether a watched source could be applied. A failure is listed as a problem."));
         table.add(post("", "updateSource", SourceUpdate.class, service::update)
                 .returns(200, WithdrawnChanges.class)
                 .summary("Updates which files a source manages, and withdraws its obsolete changes."));

@@ -17,6 +17,7 @@ import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceState;
+import dev.attune.api.apply.SourceStatusRequest;
 import dev.attune.api.apply.SourceStopRequest;
 import dev.attune.api.apply.SourceStopResponse;
 import dev.attune.api.apply.SourceUpdate;
@@ -223,6 +224,14 @@ public final class ApplyService {
                 Operation.Put.of(source.commitKey(), Records.write(commit)),
                 audit.record(caller.name(), "source.commit", source.toString(), commit.id())));
         return commit;
+    }
+
+    /** Stores whether a watched source could be applied, for the list of problems. */
+    public SourceStatusRequest recordStatus(Principal caller, SourceRef source, SourceStatusRequest status) {
+        caller.require(List.of(Verb.EDIT), source.environment(), "", "");
+        List<Operation> writes = new FailingSources(store).plan(caller.name(), source, status, audit);
+        if (!writes.isEmpty()) write(writes);
+        return status;
     }
 
     /** Reports what importing these files would do. Writes only audit records. */

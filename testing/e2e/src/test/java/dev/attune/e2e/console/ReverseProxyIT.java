@@ -11,12 +11,14 @@ import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
+import dev.attune.harness.rest.RecordingReceiver;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +50,7 @@ final class ReverseProxyIT {
                   server { listen 127.0.0.1:%s; %s }
                 }
                 """
-                        .formatted(port, location));
+                        .formatted(port, location + "location /default/ { proxy_pass http://" + node + "/; }"));
         return ProcessLauncher.of("nginx", "-e", "stderr", "-p", directory.toString(), "-c", config.toString())
                 .start();
     }
@@ -101,8 +103,73 @@ final class ReverseProxyIT {
 
                 await().atMost(TIMEOUT).until(() -> config.getInt("size", 0) == 2);
                 browser.holds("[...document.links].every(link => link.pathname.startsWith('/attune/'))");
+                checkFailingWatch(cli, browser);
                 assertThat(browser.troubles()).isEmpty();
             }
+            checkKeys(cli);
+            checkLinks(cli, base);
+            checkForwardProxy(cli, port);
+            assertThat(cli.run("watch", "prod/orders", "--endpoints", base.replace("/attune", "/default"))
+                            .text())
+                    .contains("HTTP 426", "Upgrade");
+        }
+    }
+
+    private void checkFailingWatch(CliProcess cli, Browser browser) throws Exception {
+        Path file = Files.createDirectories(directory.resolve("source/billing/default"))
+                .resolve("a.yaml");
+        Files.writeString(file, "a: [");
+        RunningProcess watch = cli.launcher(
+                        "apply", "prod", directory.resolve("source").toString(), "--watch", "--every", "1s")
+                .start();
+        try (watch) {
+            browser.open("");
+            browser.sees("the source is invalid");
+            browser.holds("!document.body.innerText.includes('All clear')");
+            browser.sees("1 problem");
+            Files.writeString(file, "a: 1");
+            browser.sees("1 of 1 server healthy");
+        }
+    }
+
+    private static void checkKeys(CliProcess cli) throws Exception {
+        cli.runOrFail("kv", "put", "/jobs//50% a?b", "1");
+        assertThat(cli.runOrFail("kv", "list", "/jobs")).contains("/jobs//50% a?b");
+    }
+
+    private void checkLinks(CliProcess cli, String base) throws Exception {
+        try (RecordingReceiver chat = new RecordingReceiver()) {
+            Path url = Files.writeString(directory.resolve("url"), chat.origin());
+            cli.runOrFail("notify", "allow", chat.origin());
+            for (String endpoint : List.of(base, base.replace("/attune", "/default")))
+                cli.runOrFail(
+                        "notify",
+                        "set",
+                        "prod/chat",
+                        "--type",
+                        "webhook",
+                        "--url-file",
+                        url.toString(),
+                        "--endpoints",
+                        endpoint);
+            cli.runOrFail("notify", "test", "prod/chat");
+            assertThat(chat.bodies()).singleElement().asString().contains(base + "/console/envs/prod");
+        }
+    }
+
+    private static void checkForwardProxy(CliProcess cli, int port) throws Exception {
+        try (RecordingReceiver proxy = new RecordingReceiver()) {
+            proxy.respond(200, "{}");
+            cli.launcher("token", "list")
+                    .environment("ATTUNE_PROXY", proxy.origin())
+                    .runOrFail();
+            assertThat(proxy.requests()).isEmpty();
+            cli.launcher("token", "list")
+                    .environment("ATTUNE_ENDPOINTS_PROXY", proxy.origin())
+                    .runOrFail();
+            assertThat(proxy.requests())
+                    .isNotEmpty()
+                    .allMatch(each -> each.url().getPort() == port);
         }
     }
 }

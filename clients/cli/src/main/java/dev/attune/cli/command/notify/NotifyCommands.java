@@ -7,6 +7,7 @@ import dev.attune.api.notify.DeliveryListResponse;
 import dev.attune.api.notify.DeliveryResponse;
 import dev.attune.api.notify.Destinations;
 import dev.attune.api.notify.SavedChannelResponse;
+import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
@@ -21,6 +22,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -167,8 +169,20 @@ public final class NotifyCommands {
                 throw new IllegalArgumentException("--reset-signing-key and --signing-key-file cannot be combined");
             String url = readLine("--url-file", urlFile);
             String key = resetKey ? "" : readLine("--signing-key-file", keyFile);
+            String links = chooseConsoleUrl();
+            try {
+                save(path, url, key, links);
+            } catch (AttuneException e) {
+                // Early versions have no links, and not every endpoint is valid in one.
+                if (e.code() != ErrorCode.INVALID_ARGUMENT || Objects.equals(links, consoleUrl)) throw e;
+                save(path, url, key, null);
+            }
+            return 0;
+        }
+
+        private void save(ApiPath path, @Nullable String url, @Nullable String key, @Nullable String links) {
             ChannelRequest request =
-                    new ChannelRequest(type, url, key, withoutBlanks(events), withoutBlanks(applications), consoleUrl);
+                    new ChannelRequest(type, url, key, withoutBlanks(events), withoutBlanks(applications), links);
             send(
                     context,
                     ApiRequest.json("PUT", path, request),
@@ -178,7 +192,26 @@ public final class NotifyCommands {
                             + (saved.signingKey() == null
                                     ? ""
                                     : "\nsigning key, shown only once: " + saved.signingKey()));
-            return 0;
+        }
+
+        /** Behind a proxy, the node does not know its public address. An existing channel keeps its links. */
+        private @Nullable String chooseConsoleUrl() {
+            if (consoleUrl != null || type == null) return consoleUrl;
+            String[] parts = address.split("/", -1);
+            ApiClient client = context.client();
+            try {
+                boolean exists = client
+                        .get(environmentPath(parts[0]).resolve("channels"), ChannelListResponse.class)
+                        .body()
+                        .channels()
+                        .stream()
+                        .anyMatch(each -> each.name().equals(parts[1]));
+                return exists ? null : client.base().toString();
+            } catch (AttuneException e) {
+                // The write explains this error.
+                if (e.code() != ErrorCode.NOT_FOUND) throw e;
+                return null;
+            }
         }
 
         private @Nullable String readLine(String option, @Nullable String file) throws IOException {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.Connection;
 import dev.attune.cli.api.ConnectionSettings;
+import dev.attune.cli.api.EndpointProxy;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
@@ -98,6 +99,7 @@ public final class CommandContext {
                         options.tokenFile,
                         options.authority,
                         Duration.ofSeconds(options.timeoutSeconds));
+        EndpointProxy.install(environment, resolved.endpoints());
         // A pipe can be read only once, and a job's token takes a request.
         if (resolved.identity() != null || (resolved.tokenFile() != null && !Files.isRegularFile(resolved.tokenFile())))
             cachedConnection = resolved;

@@ -120,12 +120,13 @@ public final class SubscriptionOptions {
 
     /** Subscribes without voting in rollouts. Fails if there is no configuration. */
     public Config observe(AttuneClient client) {
-        return subscribe(() -> client.observe(instance(HostIdentity.hostName()), files.toArray(String[]::new)));
+        return subscribe(client, () -> client.observe(instance(HostIdentity.hostName()), files.toArray(String[]::new)));
     }
 
     /** Like {@link #observe}, under a default id that no voting instance on this host has. */
     public Config watch(AttuneClient client) {
         return subscribe(
+                client,
                 () -> client.observe(instance(HostIdentity.hostName() + ":watch"), files.toArray(String[]::new)));
     }
 
@@ -140,10 +141,11 @@ public final class SubscriptionOptions {
      * there is no configuration.
      */
     public Config supervise(AttuneClient client, HostIdentity.Reservation reserved, ConfigParticipant participant) {
-        return subscribe(() -> client.supervise(instance(reserved.id()), participant, files.toArray(String[]::new)));
+        return subscribe(
+                client, () -> client.supervise(instance(reserved.id()), participant, files.toArray(String[]::new)));
     }
 
-    private Config subscribe(Supplier<Config> start) {
+    private Config subscribe(AttuneClient client, Supplier<Config> start) {
         Config config = start.get();
         if (config.source() == ConfigSource.NONE
                 && config.rejectedUpdate().isEmpty()
@@ -153,7 +155,7 @@ public final class SubscriptionOptions {
             config.close();
             config = start.get();
         }
-        return config.rejectedUpdate().isPresent() ? config : require(config);
+        return config.rejectedUpdate().isPresent() ? config : require(client, config);
     }
 
     /** Returns the identity of this instance. Call {@link #client} first, which determines the default address. */
@@ -172,14 +174,15 @@ public final class SubscriptionOptions {
         labels.put(InstanceSpec.RESTARTABLE_LABEL, "true");
     }
 
-    private Config require(Config config) {
+    private Config require(AttuneClient client, Config config) {
         config.failure().ifPresent(failure -> {
             throw failure;
         });
         if (config.source() == ConfigSource.NONE) {
             requireAnswer();
             throw new AttuneException(
-                    ErrorCode.UNAVAILABLE, "no configuration: no node responded, and there is no offline cache");
+                    ErrorCode.UNAVAILABLE,
+                    "no configuration: no node responded, and there is no offline cache; " + client.connectionStatus());
         }
         return config;
     }

@@ -1,6 +1,7 @@
 package dev.attune.cli.command.transfer;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.attune.api.apply.SourceStatusRequest;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
 import dev.attune.cli.apply.CommitOrder;
@@ -15,6 +16,7 @@ import dev.attune.cli.output.WarningLog;
 import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitHistory;
 import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
@@ -36,6 +38,8 @@ final class SyncLoop implements AutoCloseable {
     private Set<String> current = new HashSet<>();
     private boolean first = true;
     private boolean repeating;
+    private String roundResult = SourceStatusRequest.OK;
+    private boolean reportedOk;
 
     /** Null unless requests wake the loop. */
     private @Nullable HttpServer listener;
@@ -60,9 +64,12 @@ final class SyncLoop implements AutoCloseable {
         repeating = true;
         while (true) {
             try {
+                roundResult = SourceStatusRequest.OK;
                 round.run();
+                reportStatus(roundResult, seconds);
             } catch (IOException | AttuneException | IllegalArgumentException e) {
                 report(ApiWords.describeError(String.valueOf(e.getMessage())) + "\nTrying again every " + every + ".");
+                classify(e).ifPresent(result -> reportStatus(result, seconds));
             }
             context.warnings().clear();
             previous = current;
@@ -71,6 +78,23 @@ final class SyncLoop implements AutoCloseable {
             wakeUps.tryAcquire(seconds, TimeUnit.SECONDS);
             wakeUps.drainPermits();
         }
+    }
+
+    /** Returns nothing if the cluster itself was unavailable, as during an election. */
+    private static Optional<String> classify(Exception failure) {
+        if (failure instanceof AttuneException known)
+            return known.code().retry() == ErrorCode.Retry.SAFE || known.code() == ErrorCode.OUTCOME_UNKNOWN
+                    ? Optional.empty()
+                    : Optional.of(SourceStatusRequest.REFUSED);
+        return Optional.of(
+                failure instanceof IOException ? SourceStatusRequest.UNREADABLE : SourceStatusRequest.INVALID);
+    }
+
+    /** A failure is reported in every round, because it expires on the server. */
+    private void reportStatus(String result, long everySeconds) {
+        boolean ok = result.equals(SourceStatusRequest.OK);
+        if (ok && reportedOk) return;
+        reportedOk = source.tryReportStatus(new SourceStatusRequest(result, everySeconds)) && ok;
     }
 
     boolean isRepeating() {
@@ -131,6 +155,9 @@ final class SyncLoop implements AutoCloseable {
             ImportReport.print(context, source, plan, result, Optional.empty());
         }
         lines.forEach(this::report);
+        if (result.hasFailed()) roundResult = SourceStatusRequest.REFUSED;
+        else if (!plan.problems().isEmpty() || !plan.imported().refused().isEmpty())
+            roundResult = SourceStatusRequest.INVALID;
         if (plan.releasing() > 0) report(plan.releasing() + " files are in a rollout.");
         if (result.isComplete()) new ImportedRules(source, plan.imported()).store(false);
         return result;

@@ -1,0 +1,30 @@
+package dev.attune.server.node;
+
+import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.InstanceRecord;
+import dev.attune.services.auth.TokenProblems;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.policies.InstanceReader;
+import dev.attune.services.problems.DatedProblem;
+import dev.attune.services.problems.ProblemMonitor;
+import java.util.List;
+
+/** Tells the write path which instances are connected, and which are refused. */
+record ClusterInstanceReader(InstanceDirectory directory, ProblemMonitor problems) implements InstanceReader {
+    @Override
+    public FleetView<List<InstanceRecord>> list(String environment, String application, ReadLevel level) {
+        return Futures.await(directory.list(environment, application, level));
+    }
+
+    @Override
+    public List<String> listRefused(String environment) {
+        return problems.latest().stream()
+                .map(DatedProblem::problem)
+                .filter(each -> each.finding().code().equals(TokenProblems.REFUSED)
+                        && each.scope().environment().equals(environment))
+                .flatMap(each -> each.scope().applications().stream())
+                .toList();
+    }
+}

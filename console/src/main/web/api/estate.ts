@@ -34,6 +34,8 @@ export interface Rejection {
 
 /** Where everything is, and what waits for somebody. */
 export interface Estate {
+  /** What these lists lack. */
+  gaps?: string[];
   cluster: "healthy" | "alarms" | "no-leader";
   environments: Environment[];
   /** Those under way. */

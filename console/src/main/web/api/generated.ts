@@ -1709,6 +1709,8 @@ export interface components {
             latest: components["schemas"]["RolloutInfo"][];
             crashes: components["schemas"]["CrashInfo"][];
             unsetSecrets: components["schemas"]["OverviewResponseUnsetSecret"][];
+            /** @description What these lists lack, in sentences. */
+            gaps: string[];
         };
         OverviewResponseEnvironment: {
             name: string;
@@ -2459,6 +2461,15 @@ export interface components {
             emergencies?: string[];
             commit?: components["schemas"]["AppliedCommit"];
         };
+        SourceStatusRequest: {
+            /** @description ok, unreadable, invalid or refused */
+            result?: string;
+            /**
+             * Format: int64
+             * @description The time until the next round.
+             */
+            everySeconds?: number;
+        };
         SourceStopRequest: {
             /** Format: int64 */
             rollout: number;
@@ -3177,6 +3188,7 @@ export type SourceChange = components['schemas']['SourceChange'];
 export type SourceChangeRequest = components['schemas']['SourceChangeRequest'];
 export type SourceRollout = components['schemas']['SourceRollout'];
 export type SourceState = components['schemas']['SourceState'];
+export type SourceStatusRequest = components['schemas']['SourceStatusRequest'];
 export type SourceStopRequest = components['schemas']['SourceStopRequest'];
 export type SourceStopResponse = components['schemas']['SourceStopResponse'];
 export type SourceUpdate = components['schemas']['SourceUpdate'];

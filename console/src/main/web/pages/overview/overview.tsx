@@ -13,6 +13,7 @@ import { Menu } from "../../ui/menu";
 import { Page } from "../../ui/page";
 import { Shown } from "../../ui/shown";
 import { Notice } from "../../ui/status";
+import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { StartPage } from "../start";
 import { RecentWrites } from "../timeline/writes";
@@ -41,7 +42,10 @@ export function OverviewPage({ env }: { env: string }) {
                 {t.noInstances}
               </Notice>
             )}
-            <Attention estate={now} inventory={inventory.value ?? []} mayBeClear={checked} />
+            {now.gaps?.map((gap) => (
+              <Notice tone="warning">{localize(gap)}</Notice>
+            ))}
+            <Attention estate={now} inventory={inventory.value ?? []} mayBeClear={checked && !now.gaps?.length} />
             <ApplicationMatrix env={env} environments={environments} inventory={inventory} portion={12} />
             <RecentWrites env={env} environments={environments} />
           </>

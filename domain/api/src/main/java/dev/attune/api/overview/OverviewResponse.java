@@ -22,7 +22,8 @@ public record OverviewResponse(
         List<RejectedRelease> rejections,
         List<RolloutInfo> latest,
         List<CrashInfo> crashes,
-        List<UnsetSecret> unsetSecrets) {
+        List<UnsetSecret> unsetSecrets,
+        @JsonPropertyDescription("What these lists lack, in sentences.") List<String> gaps) {
     /** The secrets of a file that have no value. */
     public record UnsetSecret(FileLocation location, List<String> keys) {}
 

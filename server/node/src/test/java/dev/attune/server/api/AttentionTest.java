@@ -44,6 +44,7 @@ final class AttentionTest extends SharedNodeFixture {
 
             JsonNode all = waiting(node.administrator());
             assertThat(all.get("cluster").asText()).isEqualTo("healthy");
+            assertThat(all.get("gaps")).isEmpty();
             assertThat(all.get("environments").toString())
                     .isEqualTo("[{\"name\":\"prod\",\"approvals\":0,\"applications\":[\"billing\",\"orders\"]},"
                             + "{\"name\":\"test\",\"approvals\":2,\"applications\":[\"orders\"]}]");

@@ -213,6 +213,14 @@ final class ProblemListTest {
         awaitList("source/");
     }
 
+    @Test
+    void overview_saysWhatItLeavesOut() throws Exception {
+        for (int i = 0; i < 100; i++) write("unset/apps/orders/files/" + i + ".properties", "password={secret}");
+        assertThat(call("GET", "attention", "").get("gaps")).isEmpty();
+        write("unset/apps/orders/files/more.properties", "password={secret}");
+        assertThat(call("GET", "attention", "").get("gaps").toString()).contains("More files of unset");
+    }
+
     /** Returns the warnings of a write. */
     private String write(String path, String content) throws Exception {
         HttpResponse<String> response = admin.send("PUT", "/api/v1/envs/" + path, content);

@@ -78,6 +78,7 @@ public final class OverviewRoutes implements Routes {
                         .toList(),
                 overview.environments().stream()
                         .flatMap(each -> each.unsetSecrets().stream())
-                        .toList());
+                        .toList(),
+                overview.gaps());
     }
 }

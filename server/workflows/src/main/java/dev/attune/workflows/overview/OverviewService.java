@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
+import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.config.Coordinate;
@@ -74,8 +75,9 @@ public final class OverviewService {
         NO_LEADER
     }
 
-    /** The cluster's health, the open items of each environment, and the newest rollouts that have ended. */
-    public record Overview(Health cluster, List<EnvironmentOverview> environments, List<RolloutRecord> latest) {}
+    /** The cluster's health, the open items of each environment, the newest rollouts that have ended, and what is left out. */
+    public record Overview(
+            Health cluster, List<EnvironmentOverview> environments, List<RolloutRecord> latest, List<String> gaps) {}
 
     /** Returns the overview for a caller. */
     public Overview of(Principal caller) {
@@ -91,13 +93,14 @@ public final class OverviewService {
         names.addAll(withChanges);
         LatestRollouts latest = new LatestRollouts();
         ChangeListLimit limit = new ChangeListLimit();
+        Set<String> gaps = new TreeSet<>();
         List<EnvironmentOverview> all = new ArrayList<>();
 
         for (String name : names) {
             // One environment's records at a time, to limit memory use.
-            OpenRecords open = readOpen(caller, name, latest, limit);
+            OpenRecords open = readOpen(caller, name, latest, limit, gaps);
             List<PolicyInfo> policies = sources.proposals.waiting(caller, name);
-            all.add(describeEnvironment(caller, name, open, policies));
+            all.add(describeEnvironment(caller, name, open, policies, gaps));
         }
         return new Overview(
                 health(),
@@ -105,7 +108,8 @@ public final class OverviewService {
                         .filter(each -> existing.contains(each.name())
                                 || !each.changes().isEmpty())
                         .toList(),
-                latest.toList());
+                latest.toList(),
+                List.copyOf(gaps));
     }
 
     private Health health() {
@@ -116,9 +120,11 @@ public final class OverviewService {
 
     private record OpenRecords(List<Change> changes, List<RolloutRecord> rollouts) {}
 
-    private OpenRecords readOpen(Principal caller, String name, LatestRollouts latest, ChangeListLimit limit) {
+    private OpenRecords readOpen(
+            Principal caller, String name, LatestRollouts latest, ChangeListLimit limit, Set<String> gaps) {
         ChangeService.Page page = sources.changes.list(caller, name, new ChangeService.Criteria(OPEN, "", CHANGES_MAX));
         page.changes().forEach(limit::count);
+        if (!page.before().isEmpty()) gaps.add("Older change requests of " + name + " are not shown.");
         List<Change> changes = page.changes();
         RolloutHistory history = sources.rollouts.list(caller, name);
         latest.addEnded(history.records());
@@ -128,13 +134,13 @@ public final class OverviewService {
     }
 
     private EnvironmentOverview describeEnvironment(
-            Principal caller, String name, OpenRecords open, List<PolicyInfo> policies) {
+            Principal caller, String name, OpenRecords open, List<PolicyInfo> policies, Set<String> gaps) {
         List<String> applications = sources.files.summarize(caller, name).applications().stream()
                 .map(ApplicationSummaries.Summary::name)
                 .toList();
         EnvironmentSettings rules = sources.settings.environment(caller, name);
         List<String> outdated = sources.changes.findOutdated(caller, name, open.changes);
-        List<Rejection> rejections = rejections(caller, name);
+        List<Rejection> rejections = rejections(caller, name, gaps);
         return new EnvironmentOverview(
                 name,
                 applications,
@@ -145,13 +151,15 @@ public final class OverviewService {
                 policies,
                 rejections,
                 sources.crashes.list(caller, name, ""),
-                sources.secrets.list(caller, name));
+                sources.secrets.list(caller, name, gaps));
     }
 
-    private List<Rejection> rejections(Principal caller, String environment) {
+    private List<Rejection> rejections(Principal caller, String environment, Set<String> gaps) {
         InstancePage.Criteria rejected = new InstancePage.Criteria(
                 "", "", Coordinate.DEFAULT_CLUSTER, 0, FileRolloutStatus.State.REJECTED, null, "", "", REASONS_MAX);
-        InstancePage page = sources.fleet.find(caller, environment, rejected).value();
+        FleetView<InstancePage> fleet = sources.fleet.find(caller, environment, rejected);
+        fleet.unreachable().keySet().forEach(node -> gaps.add("The instances on " + node + " were not checked."));
+        InstancePage page = fleet.value();
         List<Rejection> all = new ArrayList<>();
         page.counts().forEach(count -> {
             InstancePage.Has has = count.has();

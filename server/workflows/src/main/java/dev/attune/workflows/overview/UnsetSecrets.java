@@ -21,6 +21,7 @@ import dev.attune.services.secrets.Secrets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Finds the current releases that have a secret without a value. It reads a file again only after it has changed. Thread-safe; blocks. */
 public final class UnsetSecrets {
@@ -38,13 +39,16 @@ public final class UnsetSecrets {
         this.store = store;
     }
 
-    /** Returns the first files that the caller may read. */
-    List<OverviewResponse.UnsetSecret> list(Principal caller, String environment) {
-        return update(environment).keys.entrySet().stream()
+    /** Returns the first files that the caller may read, and adds a gap if there are more. */
+    List<OverviewResponse.UnsetSecret> list(Principal caller, String environment, Set<String> gaps) {
+        List<OverviewResponse.UnsetSecret> found = update(environment).keys.entrySet().stream()
                 .filter(each -> caller.rights().allows(Verb.READ, each.getKey()))
-                .limit(FILES_MAX)
+                .limit(FILES_MAX + 1)
                 .map(each -> new OverviewResponse.UnsetSecret(locate(each.getKey()), each.getValue()))
                 .toList();
+        if (found.size() <= FILES_MAX) return found;
+        gaps.add("More files of " + environment + " have secrets without a value.");
+        return found.subList(0, FILES_MAX);
     }
 
     private static FileLocation locate(Coordinate file) {

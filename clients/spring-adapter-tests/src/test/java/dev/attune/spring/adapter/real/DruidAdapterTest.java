@@ -73,4 +73,16 @@ class DruidAdapterTest {
             }
         }
     }
+
+    @Test
+    void busyPool_followsALowerSize() throws Exception {
+        String base = "db.maxActive=12\ndb.main.url=jdbc:h2:mem:backlog";
+        try (RunningApplication app = new RunningApplication(Application.class, RunningApplication.Web.NONE, base)) {
+            Backlog.assertShrinks(
+                    Backlog.borrowFrom(app.bean(DruidDataSource.class)),
+                    12,
+                    3,
+                    () -> app.releaseLive("db.maxActive=3"));
+        }
+    }
 }

@@ -84,6 +84,20 @@ class JettyAdapterTest {
     }
 
     @Test
+    void busyPool_saysThatItKeepsItsThreads() {
+        BlockingServlet servlet = app.bean(BlockingServlet.class);
+        app.releaseLive("server.jetty.threads.max=24", "server.jetty.max-connections=500");
+        servlet.send(app.rest(), 30);
+        awaitTrue(() -> servlet.countRunning() >= 18);
+
+        app.tryRelease("server.jetty.threads.max=8", "server.jetty.max-connections=500");
+
+        assertThat(app.awaitStatus("server.jetty.threads.max", KeyStatus.Effect.UNKNOWN))
+                .contains("only when they are idle");
+        servlet.finishAll();
+    }
+
+    @Test
     void fewerThreadsThanJettyLeases_areRejected() {
         assertThat(app.tryRelease("server.jetty.threads.max=2", "server.jetty.threads.min=1")
                         .orElseThrow())

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.attune.harness.rest.RestClient;
 import feign.Request;
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadRegistry;
@@ -37,6 +38,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.cache.CacheManager;
 import org.springframework.core.env.Environment;
@@ -219,6 +222,45 @@ class ServletAdaptersTest {
         assertThat(app.readReports())
                 .containsEntry("server.tomcat.max-connections", "8192")
                 .containsEntry("server.tomcat.threads.min-spare", "10");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                EXECUTOR + "core-size",
+                "spring.task.scheduling.pool.size",
+                "server.tomcat.threads.max",
+                HIKARI + "maximum-pool-size"
+            })
+    void busyPool_followsALowerSize_andGrowsAgain(String key) {
+        RestClient client = app.rest();
+        Consumer<Runnable> pool =
+                switch (key) {
+                    case EXECUTOR + "core-size" -> executor()::execute;
+                    case "spring.task.scheduling.pool.size" -> app.bean(ThreadPoolTaskScheduler.class)::execute;
+                    case "server.tomcat.threads.max" ->
+                        task -> app.bean(BlockingServlet.class).execute(client, task);
+                    default -> Backlog.borrowFrom(pool());
+                };
+        for (int size : List.of(12, 16)) {
+            app.releaseLive(key + "=" + size);
+            Backlog.assertShrinks(pool, size, 3, () -> app.releaseLive(key + "=3"));
+        }
+    }
+
+    @Test
+    void busyBulkhead_admitsOnlyItsLowerLimit() {
+        String key = "resilience4j.bulkhead.instances.pay.max-concurrent-calls=";
+        BulkheadRegistry registry = app.bean(BulkheadRegistry.class);
+        app.releaseLive(key + 6);
+        for (int i = 0; i < 6; i++) registry.bulkhead("pay").acquirePermission();
+
+        app.tryRelease(key + 1);
+
+        assertThat(Stream.generate(registry.bulkhead("pay")::tryAcquirePermission)
+                        .limit(2))
+                .containsExactly(true, false);
+        registry.bulkhead("pay").releasePermission();
     }
 
     @Test

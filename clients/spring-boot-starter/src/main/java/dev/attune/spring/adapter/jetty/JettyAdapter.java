@@ -1,6 +1,8 @@
 package dev.attune.spring.adapter.jetty;
 
 import dev.attune.model.signal.Measurement;
+import dev.attune.spring.adapter.PropertyChange;
+import dev.attune.spring.adapter.UndoLog;
 import dev.attune.spring.adapter.support.AdapterMetrics;
 import dev.attune.spring.adapter.support.LibraryCalls;
 import dev.attune.spring.adapter.support.NumericSetting;
@@ -67,6 +69,17 @@ public final class JettyAdapter extends SettingsAdapter {
                                 "server.jetty.threads.min", 0, 8, pool::getMinThreads, pool::setMinThreads),
                         NumericSetting.ofCount(
                                 "server.jetty.threads.max", threadsMin, 200, pool::getMaxThreads, pool::setMaxThreads));
+    }
+
+    /** A thread of Jetty takes queued tasks without looking at the pool's maximum. */
+    @Override
+    public void apply(PropertyChange change, UndoLog undo) {
+        super.apply(change, undo);
+        Server server = findServer();
+        if (server != null
+                && server.getThreadPool() instanceof QueuedThreadPool pool
+                && pool.getBusyThreads() > pool.getMaxThreads())
+            change.reportUnknown("server.jetty.threads.max", "Jetty ends its surplus threads only when they are idle");
     }
 
     /** The value -1 means no limit. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,6 +31,7 @@ public final class TaskPoolAdapter extends SettingsAdapter {
     private final ConfigurableListableBeanFactory factory;
     private final @Nullable ThreadPoolTaskExecutor executor;
     private final @Nullable ThreadPoolTaskScheduler scheduler;
+    private final Map<ThreadPoolExecutor, PoolResizer> resizers = new ConcurrentHashMap<>();
 
     /** Creates a lazy executor too. It starts no thread yet, and later it would be built from the startup values. */
     public TaskPoolAdapter(ConfigurableListableBeanFactory factory) {
@@ -54,7 +56,7 @@ public final class TaskPoolAdapter extends SettingsAdapter {
                     1,
                     1,
                     scheduler.getScheduledThreadPoolExecutor()::getCorePoolSize,
-                    scheduler::setPoolSize));
+                    resizeWith(scheduler.getScheduledThreadPoolExecutor(), scheduler::setPoolSize)));
         ThreadPoolTaskExecutor bean = executor;
         if (bean == null) return SettingGroup.of(settings);
         ThreadPoolExecutor pool = bean.getThreadPoolExecutor();
@@ -67,20 +69,34 @@ public final class TaskPoolAdapter extends SettingsAdapter {
         return SettingGroup.of(settings)
                 .withRange(
                         NumericSetting.ofCount(
-                                EXECUTION + ".pool.core-size", 0, 8, pool::getCorePoolSize, bean::setCorePoolSize),
+                                EXECUTION + ".pool.core-size",
+                                0,
+                                8,
+                                pool::getCorePoolSize,
+                                resizeWith(pool, bean::setCorePoolSize)),
                         NumericSetting.ofCount(
                                 EXECUTION + ".pool.max-size",
                                 1,
                                 Integer.MAX_VALUE,
-                                pool::getMaximumPoolSize,
-                                bean::setMaxPoolSize));
+                                findResizer(pool)::maxSize,
+                                resizeWith(pool, bean::setMaxPoolSize)));
     }
 
-    /** Released versions declare this method here. */
+    private Consumer<Integer> resizeWith(ThreadPoolExecutor pool, Consumer<Integer> setter) {
+        return size -> findResizer(pool).resize(() -> setter.accept(size));
+    }
+
+    private PoolResizer findResizer(ThreadPoolExecutor pool) {
+        return resizers.computeIfAbsent(pool, PoolResizer::new);
+    }
+
     @Override
-    @SuppressWarnings("RedundantOverride")
     public void apply(PropertyChange change, UndoLog undo) {
         super.apply(change, undo);
+        if (executor != null && findResizer(executor.getThreadPoolExecutor()).keepsSurplus())
+            change.reportUnknown(
+                    EXECUTION + ".pool.core-size",
+                    "with a queue-capacity, surplus threads end only when they are idle; lower max-size to end them sooner");
     }
 
     @Override
@@ -110,7 +126,7 @@ public final class TaskPoolAdapter extends SettingsAdapter {
                     .reportGauge("active", pool.getActiveCount())
                     .reportGauge("waiting", pool.getQueue().size())
                     .reportGauge("core", pool.getCorePoolSize())
-                    .reportGauge("max", pool.getMaximumPoolSize())
+                    .reportGauge("max", findResizer(pool).maxSize())
                     .reportCounter("completed", (double) pool.getCompletedTaskCount());
         }
         if (scheduler != null) {

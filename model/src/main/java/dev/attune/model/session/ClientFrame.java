@@ -197,7 +197,10 @@ public sealed interface ClientFrame {
         }
     }
 
-    /** Says that the process of a subscription ends itself, and is not applying a change. Only for nodes that take receipts. */
+    /**
+     * Says that the process of a subscription ends itself, and not because of a change that it is applying. Before a {@link CloseStream}, it says
+     * that no signal has caused that orderly stop. Only for nodes that take receipts.
+     */
     record Exiting(long id) implements ClientFrame {
         @Override
         public void accept(Handler handler) {

@@ -64,6 +64,8 @@ final class ConfigFeed extends Stream {
     private volatile SnapshotStore.@Nullable Saved pin;
     private boolean alarmed;
     private volatile boolean closed;
+    // Whether the process shuts down, and only observes meanwhile.
+    private volatile boolean draining;
     private volatile @Nullable ConfigChange applying;
     private final DecisionQueue decisions;
     private volatile @Nullable RejectedUpdate vetoed;
@@ -274,11 +276,11 @@ final class ConfigFeed extends Stream {
         // A client on the offline cache requests the complete state, so that it gets a response even if nothing
         // changed. So does a client whose placeholders an older node resolved, because this node leaves that to the
         // client.
-        boolean votes = role != SubscriptionRole.OBSERVER;
+        boolean votes = isVoter();
         // An older node sends content as written only to clients that vote.
         boolean asWritten = votes ? isAsWritten() : supportsKeyStatus();
         boolean whole = now.source() != ConfigSource.CENTRE || isRestored() || (asWritten && !now.isAsWritten());
-        long after = whole || failure != null ? 0 : now.revision();
+        long after = whole || draining || failure != null ? 0 : now.revision();
         List<Long> open = after > 0 && supportsReceipts()
                 ? now.openWrites().map(List::copyOf).orElse(null)
                 : null;
@@ -297,7 +299,17 @@ final class ConfigFeed extends Stream {
 
     @Override
     protected boolean isVoter() {
-        return role != SubscriptionRole.OBSERVER;
+        return role != SubscriptionRole.OBSERVER && !draining;
+    }
+
+    /** An application may serve requests for a long time yet, and must get a kill switch. A supervisor begins no further reload. */
+    @Override
+    protected void stopVoting() {
+        // An older node has no observers.
+        boolean observes = role == SubscriptionRole.INSTANCE && (supportsKeyStatus() || !session.isConnected());
+        session.close(this);
+        draining = true;
+        if (observes && !closed) session.open(this);
     }
 
     @Override

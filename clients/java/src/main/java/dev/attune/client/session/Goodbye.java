@@ -21,14 +21,18 @@ public final class Goodbye {
     private static final Set<Goodbye> OPEN = new HashSet<>();
     private static final Thread HOOK = new Thread(null, Goodbye::sayAll, "attune-goodbye", 0, false);
     private static final ProcessState PROCESS = new ProcessState();
+    private static final UncaughtExceptionWatcher EXCEPTIONS = new UncaughtExceptionWatcher();
 
     private final Session session;
+    private final long startNanos = System.nanoTime();
     // Guarded by this. Null while the process runs.
     private @Nullable Ending ending;
 
     private enum Ending {
-        /** It was told to stop, or has finished its work. */
-        LEFT,
+        /** A signal has told it to stop. */
+        STOPPED,
+        /** Its last thread has ended. */
+        FINISHED,
         /** It has called {@code System.exit}, for a reason that is not known. */
         EXITED,
         CRASHED
@@ -38,8 +42,6 @@ public final class Goodbye {
     private static final class ProcessState {
         @Nullable Ending ending;
 
-        boolean watchesMain;
-        volatile boolean mainFailed;
         volatile boolean exitedInListener;
     }
 
@@ -52,31 +54,29 @@ public final class Goodbye {
         Goodbye goodbye = new Goodbye(session);
         if (OPEN.isEmpty()) changeHooks(runtime -> runtime.addShutdownHook(HOOK));
         OPEN.add(goodbye);
-        session.onStreamClose(() -> goodbye.findEnding() != Ending.CRASHED);
-        watchMain();
+        session.onStreamClose(goodbye::announceClose);
+        EXCEPTIONS.install();
         return goodbye;
     }
 
-    /** The JVM shuts down in the same way whether {@code main} returns or throws. */
-    private static void watchMain() {
-        Thread thread = Thread.currentThread();
-        // The handler stays for good, so it must not keep a web application's class loader from being unloaded.
-        if (PROCESS.watchesMain
-                || !thread.getName().equals("main")
-                || !ClassLoader.getSystemClassLoader().equals(Goodbye.class.getClassLoader())) return;
-        PROCESS.watchesMain = true;
-        Thread.UncaughtExceptionHandler next = thread.getUncaughtExceptionHandler();
-        thread.setUncaughtExceptionHandler((failed, cause) -> {
-            PROCESS.mainFailed = true;
-            next.uncaughtException(failed, cause);
-        });
+    /** Prepares the node for the end of a subscription. Returns false if the node must take that for a crash. */
+    private boolean announceClose(Stream voter) {
+        Ending how = findEnding();
+        if (how == Ending.CRASHED) return false;
+        if (how != Ending.STOPPED) sayExiting(voter);
+        return true;
+    }
+
+    private void sayExiting(Stream voter) {
+        if (voter.supportsReceipts()) session.say(voter, ClientFrame.Exiting::new);
     }
 
     /** Closes the session's streams, and waits up to a second until the node has seen that. */
     public void close() {
         // A listener that closes its client ends the application because of a change.
-        if (session.listStreams().stream().anyMatch(Stream::isApplying)
-                && runs(Thread.currentThread().getStackTrace(), ListenerQueue.class.getName()))
+        boolean inListener = session.listStreams().stream().anyMatch(Stream::isApplying)
+                && runs(Thread.currentThread().getStackTrace(), ListenerQueue.class.getName());
+        if (inListener || (findEnding() == null && EXCEPTIONS.hasFailedSince(startNanos)))
             synchronized (this) {
                 ending = Ending.CRASHED;
             }
@@ -101,8 +101,8 @@ public final class Goodbye {
         Ending how = findEnding();
         for (Stream each : session.listStreams()) {
             if (!each.isVoter()) continue;
-            if (how == Ending.LEFT) session.close(each);
-            else if (how == Ending.EXITED && each.supportsReceipts()) session.say(each, ClientFrame.Exiting::new);
+            if (how == Ending.EXITED) sayExiting(each);
+            else if (how != Ending.CRASHED) each.stopVoting();
         }
         return session.drain();
     }
@@ -118,6 +118,8 @@ public final class Goodbye {
     private synchronized @Nullable Ending findEnding() {
         if (ending != null) return ending;
         ending = findProcessEnding();
+        if (ending != null && ending != Ending.STOPPED && EXCEPTIONS.hasFailedSince(startNanos))
+            ending = Ending.CRASHED;
         if (ending == Ending.EXITED && session.listStreams().stream().anyMatch(Stream::isApplying))
             ending = Ending.CRASHED;
         return ending;
@@ -135,10 +137,10 @@ public final class Goodbye {
     }
 
     private static Ending classify(StackTraceElement[] initiator) {
-        if (runs(initiator, "jdk.internal.misc.Signal")) return Ending.LEFT;
+        if (runs(initiator, "jdk.internal.misc.Signal")) return Ending.STOPPED;
         PROCESS.exitedInListener = runs(initiator, ListenerQueue.class.getName());
-        if (PROCESS.mainFailed || PROCESS.exitedInListener) return Ending.CRASHED;
-        return runs(initiator, "java.lang.Runtime", "exit") ? Ending.EXITED : Ending.LEFT;
+        if (PROCESS.exitedInListener) return Ending.CRASHED;
+        return runs(initiator, "java.lang.Runtime", "exit") ? Ending.EXITED : Ending.FINISHED;
     }
 
     private static boolean runs(StackTraceElement[] stack, String type) {

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ public final class Session implements AutoCloseable {
     private volatile boolean catchingUp;
     private volatile boolean timedOut;
     private volatile Runnable wake = () -> {};
-    private volatile BooleanSupplier announcesClose = () -> true;
+    private volatile Predicate<Stream> announcesClose = voter -> true;
 
     public Session(SessionOptions options, Connector connector, LongSupplier nanoClock, RandomGenerator random) {
         this.options = options;
@@ -132,7 +132,7 @@ public final class Session implements AutoCloseable {
 
     /** Closes a stream. Frames that are still in flight are dropped. */
     public void close(Stream stream) {
-        boolean orderly = !stream.isVoter() || announcesClose.getAsBoolean();
+        boolean orderly = !stream.isVoter() || announcesClose.test(stream);
         synchronized (stream) {
             if (!streams.contains(stream)) return;
             streamsById.remove(stream.id, stream);
@@ -140,11 +140,12 @@ public final class Session implements AutoCloseable {
             if (current != null && orderly) current.send(new ClientFrame.CloseStream(stream.id));
             // Remove it last, or another thread could close the connection before the frame is queued.
             streams.remove(stream);
+            stream.openOn = null;
         }
     }
 
     /** Sets the test of whether the node may hear that a voter has closed its subscription. */
-    void onStreamClose(BooleanSupplier orderly) {
+    void onStreamClose(Predicate<Stream> orderly) {
         announcesClose = orderly;
     }
 

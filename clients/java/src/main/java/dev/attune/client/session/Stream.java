@@ -105,6 +105,9 @@ public abstract class Stream {
         return false;
     }
 
+    /** Leaves all writes and rollouts, because the process shuts down. Called on any thread, and only for a voter. */
+    protected void stopVoting() {}
+
     /** Reports the change in progress as failed, because a listener has ended the process. Called on any thread. */
     protected void reportExit() {}
 

@@ -14,6 +14,7 @@ import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -99,7 +100,8 @@ public final class Agent {
     private void adoptRecentStops(RolloutId id, RolloutRecord record) {
         recentStops.forEach((name, millis) -> {
             if (name.environment.equals(id.environment()) && record.times().createdMillis() - millis < HANDOVER_MILLIS)
-                stops.computeIfAbsent(id, none -> new TreeMap<>()).putIfAbsent(name.instance, new Stop(millis, true));
+                stops.computeIfAbsent(id, none -> new TreeMap<>())
+                        .putIfAbsent(name.instance, new Stop(Departure.STOPPED, millis, true));
         });
     }
 
@@ -153,16 +155,8 @@ public final class Agent {
     }
 
     /** Records an orderly stop: an instance has closed its last subscription on purpose. Call it only if every node can read dropped targets. */
-    public void departed(String environment, InstanceRef instance, long nowMillis) {
-        recordStop(environment, instance, nowMillis, false);
-    }
-
-    /** Like {@link #departed}, after a failed start. A rollout with restarts keeps the instance, so that its next process can get the release. */
-    public void departedAfterFailedStart(String environment, InstanceRef instance, long nowMillis) {
-        recordStop(environment, instance, nowMillis, true);
-    }
-
-    private void recordStop(String environment, InstanceRef instance, long nowMillis, boolean failed) {
+    public void departed(String environment, InstanceRef instance, Departure how, long nowMillis) {
+        boolean failed = how == Departure.FAILED_START;
         if (byInstance.containsKey(new Name(environment, instance))) return;
         Iterator<Long> oldest = recentStops.values().iterator();
         while (oldest.hasNext() && nowMillis - oldest.next() > ENROLMENT_MILLIS) oldest.remove();
@@ -175,6 +169,7 @@ public final class Agent {
                         .put(
                                 instance,
                                 new Stop(
+                                        how,
                                         nowMillis,
                                         !failed
                                                 && rollout.record().phase() == Phase.PENDING
@@ -364,7 +359,8 @@ public final class Agent {
             // A restarted process may stop again while its report is being stored. That is not the stop of the restart.
             if (target.progress().state() == InstanceState.RESTARTING && isBeingWritten(id, instance, target))
                 return false;
-            Optional<InstanceProgress> next = FleetRules.afterStop(rollout, instance, target.progress(), nowMillis);
+            Optional<InstanceProgress> next =
+                    FleetRules.afterStop(rollout, instance, target.progress(), stop.how, nowMillis);
             next.flatMap(dropped -> issueWrite(rollout, instance, target, dropped))
                     .ifPresent(writes::add);
             stop.handedOut = true;
@@ -482,11 +478,13 @@ public final class Agent {
 
     /** An orderly stop of an instance. */
     private static final class Stop {
+        final Departure how;
         final long timeMillis;
         final boolean beforeEnrolment;
         boolean handedOut;
 
-        Stop(long timeMillis, boolean beforeEnrolment) {
+        Stop(Departure how, long timeMillis, boolean beforeEnrolment) {
+            this.how = how;
             this.beforeEnrolment = beforeEnrolment;
             this.timeMillis = timeMillis;
         }

@@ -84,7 +84,9 @@ final class CanaryReplacement {
         long vacancies = StageCohort.countVacancies(rollout);
         boolean vacated = vacancies * TOLERATED_SHARE > present.members().size() + vacancies;
         if (record.paused()) return vacated ? Optional.of(pause(present, record.reason())) : Optional.empty();
-        if (vacated && areStopsSuspicious(present.members().size() + vacancies, vacancies)) {
+        if (vacated
+                && (doOnlyCanariesEndThemselves()
+                        || areStopsSuspicious(present.members().size() + vacancies, vacancies))) {
             String why = "canaries keep shutting down while the other instances do not; the release may be the cause";
             return Optional.of(
                     plan.undecided() == Strategy.Progressive.Undecided.UNDO
@@ -121,6 +123,23 @@ final class CanaryReplacement {
         }
         long others = Math.max(1, rollout.listRemaining().size() + vacancies - canaries);
         return canaryStops > COINCIDENCES + 2 * (otherStops + 1) * canaries / others;
+    }
+
+    /**
+     * A process that gives up because of a value looks like a job that has finished, but jobs also finish without the release. Only the cause of a
+     * target's latest stop is stored, so the earlier stops of one that has returned count too.
+     */
+    private boolean doOnlyCanariesEndThemselves() {
+        List<InstanceProgress> suspects = rollout.targets().values().stream()
+                .map(Target::progress)
+                .filter(each -> !each.dropped() || FleetRules.endedItself(each))
+                .toList();
+        return suspects.stream().anyMatch(each -> FleetRules.isVacancy(record, each))
+                && suspects.stream()
+                                .mapToInt(each -> each.placement().canaryStops())
+                                .sum()
+                        >= 2
+                && suspects.stream().allMatch(each -> each.placement().otherStops() == 0);
     }
 
     /** Moves abstaining canaries to the end of the rollout, as far as other instances can take their places. */

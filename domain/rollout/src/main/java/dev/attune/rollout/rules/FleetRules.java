@@ -53,6 +53,7 @@ public final class FleetRules {
 
     private static final String STOPPED = "it shut down; the rollout goes on without it";
 
+    private static final String ENDED_ITSELF = "it shut down without a signal";
     private static final String STOPPED_AT_START = "it started with the release and shut down";
 
     private FleetRules() {}
@@ -145,7 +146,7 @@ public final class FleetRules {
                 .filter(each -> each.getKey().application().equals(application))
                 .map(each -> each.getValue().progress())
                 .filter(each -> each.state().isRefusal() && !each.reason().equals(STOPPED_AT_START))
-                .map(InstanceProgress::reason)
+                .map(each -> endedItself(each) ? STOPPED : each.reason())
                 .distinct()
                 .toList();
         return reasons.equals(List.of(STOPPED)) && !hasVanished(rollout, application);
@@ -235,7 +236,7 @@ public final class FleetRules {
 
     /** Returns the progress of a target after an orderly stop; empty if the stop changes nothing. */
     public static Optional<InstanceProgress> afterStop(
-            Rollout rollout, InstanceRef instance, InstanceProgress progress, long nowMillis) {
+            Rollout rollout, InstanceRef instance, InstanceProgress progress, Departure how, long nowMillis) {
         RolloutRecord record = rollout.record();
         boolean finished = progress.state().isRefusal()
                 || progress.state() == InstanceState.REVERTED
@@ -249,8 +250,14 @@ public final class FleetRules {
                 && progress.state() == InstanceState.OFFERED
                 && progress.step() == record.step();
         boolean starting = progress.starts() > 0 && progress.state() != InstanceState.APPLIED;
+        String reason = how == Departure.ENDED_ITSELF && record.phase() == Phase.STAGE ? ENDED_ITSELF : STOPPED;
         return Optional.of(dropStopped(
-                record, instance, progress, enrolledLate || starting ? STOPPED_AT_START : STOPPED, nowMillis));
+                record, instance, progress, enrolledLate || starting ? STOPPED_AT_START : reason, nowMillis));
+    }
+
+    /** Returns whether a stage has dropped a target that ended without a signal. */
+    public static boolean endedItself(InstanceProgress progress) {
+        return progress.dropped() && progress.reason().equals(ENDED_ITSELF);
     }
 
     /**

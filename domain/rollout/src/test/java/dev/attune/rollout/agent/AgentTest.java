@@ -22,6 +22,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.rules.Departure;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -339,8 +340,8 @@ final class AgentTest {
         record(RolloutRecord.created(7, Samples.atomic(Quorum.ALL), Phase.PENDING, 0));
         target(ONE, InstanceState.OFFERED);
 
-        agent.departed("prod", ONE, 5);
-        agent.departed("prod", TWO, 5);
+        agent.departed("prod", ONE, Departure.STOPPED, 5);
+        agent.departed("prod", TWO, Departure.STOPPED, 5);
         assertThat(agent.writes(5)).extracting(InstanceWrite::instance).containsExactly(ONE);
         target(TWO, InstanceState.OFFERED);
 
@@ -355,14 +356,14 @@ final class AgentTest {
         requestRestarts();
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
 
-        agent.departedAfterFailedStart("prod", ONE, 5);
+        agent.departed("prod", ONE, Departure.FAILED_START, 5);
 
         assertThat(agent.writes(5)).isEmpty();
     }
 
     @Test
     void stopJustBeforeTheRolloutOfAWrite_isStored() {
-        agent.departed("prod", ONE, 5);
+        agent.departed("prod", ONE, Departure.STOPPED, 5);
         Strategy published = new Strategy.Checked(1, 1, 1, true).afterVote(List.of("orders"));
         record(RolloutRecord.created(7, Samples.plan(published), Phase.PENDING, 6));
         phase(Phase.DO_COMMIT);
@@ -373,7 +374,7 @@ final class AgentTest {
 
     @Test
     void stopBeforeTheRolloutOfAWrite_doesNotSilenceALaterProcess() {
-        agent.departed("prod", ONE, 5);
+        agent.departed("prod", ONE, Departure.STOPPED, 5);
         agent.subscribed(1, "prod", ONE);
         record = RolloutRecord.created(
                 7, Samples.plan(new Strategy.Checked(1, 1, 1, true).afterVote(List.of("orders"))), Phase.PENDING, 6);
@@ -393,7 +394,7 @@ final class AgentTest {
         requestRestarts();
         begin(InstanceState.RESTARTING, Phase.DO_COMMIT);
 
-        agent.departed("prod", ONE, 5);
+        agent.departed("prod", ONE, Departure.STOPPED, 5);
 
         assertThat(agent.writes(5)).isEmpty();
     }
@@ -407,7 +408,7 @@ final class AgentTest {
         InstanceProgress back = agent.writes(5).get(0).next();
 
         agent.unsubscribed(1);
-        agent.departed("prod", ONE, 5);
+        agent.departed("prod", ONE, Departure.STOPPED, 5);
         assertThat(agent.writes(5)).isEmpty();
         Bytes stored = RolloutRecordCodec.encode(new InstanceProgress(back.state(), "", back.step(), 5, true));
         changed(new Event(new KeyValue(RolloutKeys.instance("prod", 7, ONE), stored, 1, ++revision, 1, 0), null));
@@ -424,7 +425,7 @@ final class AgentTest {
         answer(1, Answer.Kind.FAILED);
 
         agent.unsubscribed(1);
-        agent.departed("prod", ONE, 5);
+        agent.departed("prod", ONE, Departure.STOPPED, 5);
 
         assertThat(written()).containsExactly(InstanceState.FAILED);
     }

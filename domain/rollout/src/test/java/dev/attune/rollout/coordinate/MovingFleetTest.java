@@ -16,10 +16,13 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.rollout.rules.RolloutReasons;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("R13, R15: instances stop, connect, abstain and stay silent during a rollout")
 final class MovingFleetTest {
@@ -173,6 +176,35 @@ final class MovingFleetTest {
         assertThat(scene.record().reason()).contains("the release may be the cause");
         assertThat(scene.pointers.get(0).cohort()).isEmpty();
         assertThat(scene.command(RolloutControl.Kind.RESUME).canaries()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ENDED_ITSELF, ENDED_ITSELF, STOPPED, true",
+        "ENDED_ITSELF, ENDED_ITSELF, ENDED_ITSELF, false",
+        "STOPPED, ENDED_ITSELF, STOPPED, false",
+        "ENDED_ITSELF, STOPPED, STOPPED, false"
+    })
+    void secondCanaryThatEndsItself_pauses_unlessAnotherInstanceDidSo(
+            Departure first, Departure second, Departure other, boolean pauses) {
+        Scene scene = staged(false, 10);
+        scene.depart(Samples.instance((scene.canaries().get(0) + 1) % 10), other);
+
+        for (Departure how : List.of(first, second))
+            scene.depart(Samples.instance(scene.canaries().get(0)), how);
+
+        assertThat(scene.record().paused()).isEqualTo(pauses);
+    }
+
+    @Test
+    void canaryThatItsSupervisorStartsAgain_stillCounts() {
+        Scene scene = staged(false, 3);
+        for (int i = 0; i < 2; i++) {
+            int canary = scene.canaries().get(0);
+            scene.depart(Samples.instance(canary), Departure.ENDED_ITSELF).connect(canary);
+        }
+
+        assertThat(scene.record().paused()).isTrue();
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,10 +147,15 @@ final class Scene {
     }
 
     Scene depart(InstanceRef instance) {
+        return depart(instance, Departure.STOPPED);
+    }
+
+    Scene depart(InstanceRef instance, Departure how) {
         InstanceProgress next = FleetRules.afterStop(
                         rollout(),
                         instance,
                         Objects.requireNonNull(instances.get(instance)).progress(),
+                        how,
                         3_000)
                 .orElseThrow();
         connected.remove(instance);

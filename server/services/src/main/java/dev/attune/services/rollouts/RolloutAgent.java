@@ -12,6 +12,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.subscribe.OwedDirective;
@@ -128,9 +129,8 @@ final class RolloutAgent {
         agent.killed(seat.environment, seat.instance);
     }
 
-    void departed(LocalSubscription seat, boolean failedToStart) {
-        if (failedToStart) agent.departedAfterFailedStart(seat.environment, seat.instance, clock.millis());
-        else agent.departed(seat.environment, seat.instance, clock.millis());
+    void departed(LocalSubscription seat, Departure how) {
+        agent.departed(seat.environment, seat.instance, how, clock.millis());
     }
 
     void answered(long id, Answer answer) {

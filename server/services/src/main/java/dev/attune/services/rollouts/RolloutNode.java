@@ -19,6 +19,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
@@ -142,16 +143,16 @@ public final class RolloutNode implements Voters {
     }
 
     /** Until all nodes are upgraded, the instance counts as lost like any other that disconnects. */
-    private void noteDeparture(RolloutAgent.LocalSubscription local, boolean failedToStart) {
+    private void noteDeparture(RolloutAgent.LocalSubscription local, Departure how) {
         if (rollouts.isEmpty()) {
             // Only the rollout of a published write uses this stop, and nodes that run those can read dropped targets.
-            agent.departed(local, failedToStart);
+            agent.departed(local, how);
             return;
         }
         var unused = keyspace.requireFeature(ClusterFeature.DEPARTURES)
                 .thenRunAsync(
                         () -> {
-                            agent.departed(local, failedToStart);
+                            agent.departed(local, how);
                             settleSoon();
                         },
                         lane);
@@ -201,6 +202,7 @@ public final class RolloutNode implements Voters {
         return new Seat() {
             private final AtomicInteger queued = new AtomicInteger();
             private volatile boolean orderly;
+            private volatile Departure departure = Departure.STOPPED;
             private volatile boolean failedToStart;
 
             @Override
@@ -231,6 +233,11 @@ public final class RolloutNode implements Voters {
             }
 
             @Override
+            public void exiting() {
+                departure = Departure.ENDED_ITSELF;
+            }
+
+            @Override
             public void departed() {
                 orderly = true;
             }
@@ -239,7 +246,7 @@ public final class RolloutNode implements Voters {
             public void left() {
                 lane.execute(() -> {
                     if (agent.left(id) && !orderly) agent.killed(local);
-                    if (orderly) noteDeparture(local, failedToStart);
+                    if (orderly) noteDeparture(local, failedToStart ? Departure.FAILED_START : departure);
                     if (!rollouts.isEmpty()) settleSoon();
                 });
             }

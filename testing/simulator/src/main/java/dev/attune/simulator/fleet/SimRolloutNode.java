@@ -18,6 +18,7 @@ import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.simulator.client.SimRequest;
 import dev.attune.simulator.client.SimResponse;
 import dev.attune.simulator.client.SimServers;
@@ -258,9 +259,11 @@ final class SimRolloutNode {
         if (sessions.remove(session.id()) == null) return;
         agent.unsubscribed(session.id());
         if (session.hasFailedToStart())
-            agent.departedAfterFailedStart("prod", session.ref(), fleet.time().now() / 1_000);
+            agent.departed(
+                    "prod", session.ref(), Departure.FAILED_START, fleet.time().now() / 1_000);
         else if (fleet.parts().noticesStops())
-            agent.departed("prod", session.ref(), fleet.time().now() / 1_000);
+            agent.departed(
+                    "prod", session.ref(), Departure.STOPPED, fleet.time().now() / 1_000);
         advance();
     }
 

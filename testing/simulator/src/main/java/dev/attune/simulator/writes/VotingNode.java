@@ -10,6 +10,7 @@ import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutId;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.simulator.writes.SimFile.Head;
 import java.util.Collection;
@@ -147,7 +148,7 @@ final class VotingNode {
                 }));
         agent.unsubscribed(session.id());
         if (orderly) {
-            agent.departed(SimFile.ENVIRONMENT, session.instance(), world.now());
+            agent.departed(SimFile.ENVIRONMENT, session.instance(), Departure.STOPPED, world.now());
         } else {
             lostMillis.put(application, world.now());
         }

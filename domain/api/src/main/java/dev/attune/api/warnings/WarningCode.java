@@ -4,6 +4,10 @@ import java.util.Locale;
 
 /** The kinds of warnings. Pipelines accept a warning by its code, so never rename one. The manual's reference describes each. */
 public enum WarningCode {
+    // Rollbacks
+    SECRET_RESTORED,
+    WIDE_ROLLBACK,
+
     // Rules
     MATCHES_NOTHING,
 

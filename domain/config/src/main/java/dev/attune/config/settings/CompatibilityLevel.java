@@ -101,6 +101,13 @@ public record CompatibilityLevel(int number) {
         PROFILES_ADD(5, "apply --profile imports a Spring profile in addition to that of the environment."),
         WAIT_ONLY_WAITS(5, "With apply, promote and change, --wait does not select the strategy atomic."),
         QUEUED_EDITS_WAIT(5, "With --if-busy queue, a command waits for a rollout whose keys it would revert."),
+        SECRETS_RETURN_WITH_WRITE(
+                5,
+                "A rollback to a time restores a secret that was written with any other key, not only with its user name or address."),
+        FAILED_VALUES_STAY(5, "apply and promote refuse to repeat a value with which an instance has failed."),
+        CAREFUL_FILE_ROLLBACK(
+                6,
+                "rollback FILE refuses to change another application, to empty its own, to undo a rollback or to skip a refused write."),
         EVERY_PROBLEM_COUNTS(
                 6,
                 "attune cluster doctor also fails for problems of applications, channels, rollouts and background tasks."),

@@ -47,7 +47,7 @@ final class TimeRollbackPlanner {
     private final Map<FileEdit, Bytes> edits = new LinkedHashMap<>();
     private final List<RollbackPlan.Kept> kept = new ArrayList<>();
     private final RollbackDiff diff = new RollbackDiff();
-    private final KeptSecrets secrets = new KeptSecrets();
+    private final KeptSecrets secrets;
     private final UndoneEmergencies emergencies;
     private long bytes;
 
@@ -66,6 +66,7 @@ final class TimeRollbackPlanner {
         this.caller = caller;
         this.scope = scope;
         this.metadata = metadata;
+        this.secrets = new KeptSecrets(pipeline.compatibilityLevel());
         this.emergencies = new UndoneEmergencies(store, scope.environment(), view.level());
         this.graph = new ImportGraph(view, scope.environment());
         this.history = new PastReleases(store, pipeline.rolloutIndex(), view, scope.timeMillis());

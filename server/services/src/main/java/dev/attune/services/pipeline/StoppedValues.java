@@ -20,6 +20,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -58,8 +59,9 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
      *
      * @param release the release that it delivered; 0 for a deletion
      * @param digests by key, or by the name of the file for its whole content. An empty digest stands for a removal
+     * @param byInstance whether a failing instance stopped it, and no person or guard. False in the records of f659d3f1
      */
-    public record Stop(long rollout, long release, String reason, Map<String, String> digests) {}
+    public record Stop(long rollout, long release, String reason, Map<String, String> digests, boolean byInstance) {}
 
     private record Stored(List<Stop> stops) {}
 
@@ -90,14 +92,14 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
     }
 
     /** Returns the writes that record the values of rollouts, for the transaction that stops them. Blocks. */
-    public static List<Operation> planRecords(StoreView view, List<RolloutRecord> stopped) {
+    public static List<Operation> planRecords(StoreView view, List<RolloutRecord> stopped, StopCause cause) {
         int files =
                 stopped.stream().mapToInt(each -> each.plan().files().size()).sum();
         int bytesMax = Math.min(FILE_BYTES_MAX, TRANSACTION_BYTES_MAX / Math.max(1, files));
         Map<Coordinate, List<Stop>> added = new LinkedHashMap<>();
         for (RolloutRecord rollout : stopped)
             for (FileMove move : rollout.plan().files())
-                describe(view, rollout, move, bytesMax)
+                describe(view, rollout, cause, move, bytesMax)
                         .ifPresent(stop -> added.computeIfAbsent(move.file(), file -> new ArrayList<>())
                                 .add(stop));
         List<Operation> writes = new ArrayList<>();
@@ -112,7 +114,8 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
         return writes;
     }
 
-    private static Optional<Stop> describe(StoreView view, RolloutRecord rollout, FileMove planned, int bytesMax) {
+    private static Optional<Stop> describe(
+            StoreView view, RolloutRecord rollout, StopCause cause, FileMove planned, int bytesMax) {
         Coordinate file = planned.file();
         // The trial of a policy comes from no source.
         if (planned.before() == planned.after()
@@ -133,7 +136,7 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
         String reason = Excerpts.truncate(rollout.reason(), Math.min(REASON_LENGTH_MAX, bytesMax));
         return digests.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Stop(rollout.number(), move.after(), reason, digests));
+                : Optional.of(new Stop(rollout.number(), move.after(), reason, digests, cause == StopCause.FAILURE));
     }
 
     private static Map<String, String> digestChanges(StoreView view, FileMove move) {
@@ -196,7 +199,7 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
         for (Stop stop : stops)
             stop.digests.forEach((key, digest) -> {
                 if (digest.equals(after.getOrDefault(key, "")) && !digest.equals(before.getOrDefault(key, "")))
-                    repeated.putIfAbsent(key, stop);
+                    repeated.merge(key, stop, (newer, older) -> newer.byInstance && !older.byInstance ? older : newer);
             });
         return repeated;
     }
@@ -214,15 +217,16 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
             CompatibilityLevel level) {
         Map<String, Stop> repeated = findRepeated(format, current, next);
         if (repeated.isEmpty()) return Optional.empty();
-        if (allowed.contains("*")
-                || allowed.containsAll(repeated.keySet())
-                || !level.enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY))
+        Map<String, Stop> blocked = new LinkedHashMap<>(repeated);
+        allowed.forEach(blocked::remove);
+        if (!level.enables(CompatibilityLevel.Behavior.FAILED_VALUES_STAY))
+            blocked.values().removeIf(Stop::byInstance);
+        if (allowed.contains("*") || blocked.isEmpty() || !level.enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY))
             return Optional.of("releases the stopped value of " + name(repeated));
-        allowed.forEach(repeated::remove);
-        String keys = repeated.size() == 1 ? repeated.keySet().iterator().next() : "KEY";
+        String keys = blocked.size() == 1 ? blocked.keySet().iterator().next() : "KEY";
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
-                "This would release the stopped value of " + name(repeated)
+                "This would release the stopped value of " + name(blocked)
                         + " (expected: another value in the source, or --undo-rollback " + keys + ")");
     }
 

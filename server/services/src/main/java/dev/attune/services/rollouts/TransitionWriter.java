@@ -166,11 +166,12 @@ final class TransitionWriter {
             records.addAll(audit.recordFiles(next.plan().author(), next, describeMove(rollout.record(), next)));
         if (next.phase().isEnd())
             WriteResults.planEnd(reads, next, FleetTally.of(rollout)).ifPresent(records::add);
-        if (move.cause() != null && move.cause().blocksRetry())
+        StopCause cause = move.cause();
+        if (cause != null && cause.blocksRetry())
             records.addAll(new Transactions(reads)
                     .read(
                             ReadLevel.atLeast(rollout.recordRevision()),
-                            view -> StoppedValues.planRecords(view, List.of(next))));
+                            view -> StoppedValues.planRecords(view, List.of(next), cause)));
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);

@@ -9,6 +9,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -79,7 +80,8 @@ final class WriteEnding {
         ChangeCompletion.planReopening(view, record).ifPresent(parts::add);
         if (failure.isPresent()) {
             parts.add(recordEnd("rollout", record));
-            parts.add(new Transition.Part(List.of(), StoppedValues.planRecords(view, List.of(record))));
+            parts.add(new Transition.Part(
+                    List.of(), StoppedValues.planRecords(view, List.of(record), StopCause.FAILURE)));
         }
         return join(parts);
     }
@@ -123,7 +125,7 @@ final class WriteEnding {
             parts.add(planEnd(stored, ended, plan.metadata().author()));
             if (!running.phase().isUndo()) stopped.add(ended);
         }
-        parts.add(new Transition.Part(List.of(), StoppedValues.planRecords(view, stopped)));
+        parts.add(new Transition.Part(List.of(), StoppedValues.planRecords(view, stopped, StopCause.PERSON)));
         Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
         writes.moves().forEach(each -> urgent.put(each.file(), each));
         for (Coordinate file : files) {

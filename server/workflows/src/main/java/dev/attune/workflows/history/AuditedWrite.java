@@ -1,6 +1,7 @@
 package dev.attune.workflows.history;
 
 import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.RollbackRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
@@ -150,6 +151,13 @@ record AuditedWrite(
                                 .allMatch(made -> made.createRevision() == revision);
             case TUNING, RESTART, CANARY_SET, CANARY_CHANGE, CANARY_DROP -> false;
         };
+    }
+
+    /** Returns whether this write is a rollback. One that deletes a file, or went through a change request, has ordinary edits. */
+    boolean isRollback(StoreView view) {
+        return files.stream().anyMatch(each -> each.action() == Action.ROLLBACK)
+                || view.range(RollbackRecord.between(timeMillis, timeMillis + 1)).stream()
+                        .anyMatch(each -> each.createRevision() == revision);
     }
 
     AuditedWrite withFiles(List<Edit> selected) {

@@ -82,7 +82,7 @@ public final class UndoService {
             WriteFinder finder =
                     new WriteFinder(view, new WriteResultReader(store, index, view, environment), caller, environment);
             return write instanceof WriteSelector.LastOfFile last
-                    ? finder.findLast(last.file())
+                    ? new LastWriteResolver(view, finder, caller, last.file(), store.compatibilityLevel()).resolve()
                     : finder.findAt(((WriteSelector.AtRevision) write).revision());
         });
     }

@@ -7,8 +7,6 @@ import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.change.Change;
-import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.FilePlanner;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -19,6 +17,7 @@ import dev.attune.services.changes.UndoTarget;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds a write in the audit log for an undo. The caller must be able to read all of its files. Not thread-safe; blocks. */
@@ -47,20 +46,13 @@ final class WriteFinder {
                                 + ". To list the writes, run: attune history " + environment)));
     }
 
-    UndoTarget findLast(Coordinate file) {
-        caller.require(file, Verb.READ);
-        if (view.get(FileKeys.pointer(file)).isEmpty()) throw FilePlanner.notFound(file);
-        AuditedWrite newest = scan(Long.MAX_VALUE, 0)
-                .filter(each -> affects(each, file))
-                .findFirst()
-                .orElseThrow(() -> new AttuneException(
-                        ErrorCode.NOT_FOUND,
-                        "The history has no recent write of " + file
-                                + " (expected: the number of the release to go back to)"));
-
-        // A rollout that began earlier may have committed later.
-        return toTarget(scan(newest.revision(), results.findEarliestStart(newest.timeMillis()))
-                .filter(each -> each.rollout() > 0 && affects(each, file))
+    /** Returns the selected write of a file that took effect or was stopped last. Tuning and restarts do not count. */
+    Optional<AuditedWrite> findLast(Coordinate file, Predicate<AuditedWrite> selected) {
+        Predicate<AuditedWrite> counts = each -> affects(each, file) && selected.test(each);
+        // A rollout that began earlier may have ended later.
+        return scan(Long.MAX_VALUE, 0).filter(counts).findFirst().map(newest -> scan(
+                        newest.revision(), results.findEarliestStart(newest.timeMillis()))
+                .filter(each -> each.rollout() > 0 && counts.test(each))
                 .reduce(newest, (last, each) -> findEffectRevision(each) > findEffectRevision(last) ? each : last));
     }
 
@@ -78,19 +70,21 @@ final class WriteFinder {
                 .flatMap(commit -> AuditedWrite.read(view, environment, commit.orElseThrow()).stream());
     }
 
-    private boolean affects(AuditedWrite write, Coordinate file) {
+    private static boolean affects(AuditedWrite write, Coordinate file) {
         return write.files().stream()
-                        .anyMatch(each -> each.file().equals(file)
-                                && each.action() != Action.TUNING
-                                && each.action() != Action.RESTART)
-                && !hasFailed(results.read(write));
+                .anyMatch(each ->
+                        each.file().equals(file) && each.action() != Action.TUNING && each.action() != Action.RESTART);
+    }
+
+    boolean hasFailed(AuditedWrite write) {
+        return hasFailed(results.read(write));
     }
 
     private static boolean hasFailed(WriteResult result) {
         return result.outcome() == Outcome.REFUSED || result.outcome() == Outcome.ROLLED_BACK;
     }
 
-    private UndoTarget toTarget(AuditedWrite write) {
+    UndoTarget toTarget(AuditedWrite write) {
         write.files().forEach(each -> caller.require(each.file(), Verb.READ));
         WriteResult result = results.read(write);
         if (hasFailed(result)) throw refuse("This write was refused or rolled back, so there is nothing to undo.");
@@ -126,7 +120,7 @@ final class WriteFinder {
         };
     }
 
-    private static AttuneException refuse(String message) {
+    static AttuneException refuse(String message) {
         return new AttuneException(ErrorCode.FAILED_PRECONDITION, message);
     }
 }

@@ -32,7 +32,7 @@ final class UndoOneWriteTest extends VotingFixture {
         assertThat(ok("history " + environment)).contains("undone by dana at ");
 
         long undo = findNewest();
-        ok("rollback " + file);
+        ok(undo(undo));
         assertThat(ok("get " + file)).isEqualTo("size=2\ncheckout=off\n");
         assertThat(listUndone()).containsExactly(undo);
         ok("audit verify");
@@ -171,7 +171,7 @@ final class UndoOneWriteTest extends VotingFixture {
         assertThat(listUndone()).containsExactly(creation);
 
         long deletion = findNewest();
-        ok("rollback " + added);
+        ok(undo(deletion));
         assertThat(ok("get " + added)).isEqualTo("a=1\n");
         assertThat(listUndone()).containsExactly(deletion);
     }

@@ -11,6 +11,7 @@ enum Outcome {
     HELD_BY_ROLLOUT(false),
     CHANGED_SINCE(false),
     NOTHING_TO_DO(false),
+    REACHES_OTHERS(false),
 
     STAYS_STOPPED(false),
     OLD_COMMIT(false);

@@ -72,7 +72,7 @@ final class ReferenceModel {
             case ABORT, FAIL_GUARD -> writes.stop(layers.findRollout(step.app()).orElseThrow());
             case UNDO, UNDO_REQUEST, UNDO_ROLLOUT ->
                 undos.undo(step, writes.find(step.target()).orElseThrow());
-            case UNDO_LAST -> undos.undo(step, undos.findLast(step.app()).orElseThrow());
+            case UNDO_LAST -> undos.undoLast(step);
             case ROLLBACK -> undos.goBack(step, Set.of(step.app()));
             case ROLLBACK_TO -> undos.goBack(step, App.ALL);
             case OVERLOAD -> layers.tune(Key.TUNED);

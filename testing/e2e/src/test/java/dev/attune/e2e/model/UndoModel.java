@@ -2,6 +2,7 @@ package dev.attune.e2e.model;
 
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,6 +16,7 @@ final class UndoModel {
     private final WriteModel writes;
     private final Layers layers;
     private final NavigableMap<Integer, Snapshot> beforeSteps = new TreeMap<>();
+    private final Map<Write, Integer> stopSteps = new HashMap<>();
 
     UndoModel(WriteModel writes) {
         this.writes = writes;
@@ -22,6 +24,8 @@ final class UndoModel {
     }
 
     void begin(Step step) {
+        for (Write each : writes.history)
+            if (each.state == Write.State.ROLLED_BACK) stopSteps.putIfAbsent(each, beforeSteps.lastKey());
         beforeSteps.put(step.number(), layers.snapshot());
     }
 
@@ -29,6 +33,15 @@ final class UndoModel {
     Optional<Write> findLast(App app) {
         return writes.findLast(write ->
                 write.state != Write.State.ROLLED_BACK && (write.apps.contains(app) || write.stoppedIn.contains(app)));
+    }
+
+    /** A rollback without a number repeats no stop or rollback, and stays in its application. */
+    Outcome undoLast(Step step) {
+        Write last = findLast(step.app()).orElseThrow();
+        boolean stoppedSince = stopSteps.entrySet().stream()
+                .anyMatch(each -> each.getKey().apps.contains(step.app()) && each.getValue() > last.time);
+        if (stoppedSince || last.step.kind().rollsBack()) return Outcome.NOTHING_TO_DO;
+        return Set.of(step.app()).containsAll(last.apps) ? undo(step, last) : Outcome.REACHES_OTHERS;
     }
 
     /** Reverses all keys of a write, unless one of them has changed since. */

@@ -1,0 +1,189 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.attune.client.config.Config;
+import dev.attune.client.config.ConfigChange;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rollbacks and retries at each compatibility level. Every test sets its own level. */
+final class RollbackLevelsTest extends VotingFixture {
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6})
+    void rollbackOfAFile_neverEmptiesAnotherApplication(int level) throws Exception {
+        ok("cluster level " + level);
+        applyToBoth(1);
+
+        String refusal = exits(1, "rollback " + fileOf("a"));
+
+        assertThat(refusal).contains("delete every file of b");
+        assertThat(ok("get " + fileOf("a")) + ok("get " + fileOf("b"))).isEqualTo("size=1\nsize=1\n");
+        assertThat(ok(findAdvice(refusal, " --write"))).contains("rolled back 2 files");
+    }
+
+    @Test
+    void writeOfTwoApplications_isUndoneByItsFileOnlyBelowLevel6() throws Exception {
+        ok("cluster level 5");
+        applyToBoth(1);
+        applyToBoth(2);
+        assertThat(ok("rollback " + fileOf("a") + " --dry-run")).contains("warning:", "also changed b");
+
+        ok("cluster level 6");
+        ok(findAdvice(exits(1, "rollback " + fileOf("a")), "/a/"));
+
+        assertThat(ok("get " + fileOf("a")) + ok("get " + fileOf("b"))).isEqualTo("size=1\nsize=2\n");
+    }
+
+    @Test
+    void teamThatMayNotReadTheWholeWrite_learnsHowToRollBackItsFile() throws Exception {
+        ok("cluster level 5");
+        applyToBoth(1);
+        applyToBoth(2);
+        ok("token create team --role scoped --grant " + environment + "/a/*:read,edit,rollback --to team.token");
+        String asTeam = " --token-file " + directory.resolve("team.token");
+
+        String refusal = exits(1, "rollback " + fileOf("a") + asTeam);
+
+        assertThat(refusal).contains("files that you may not read").doesNotContain("/b/");
+        ok(findAdvice(refusal, "/a/") + asTeam);
+        assertThat(ok("get " + fileOf("a"))).isEqualTo("size=1\n");
+    }
+
+    @Test
+    void onlyFileOfAnApplication_isDeletedOnlyBelowLevel6() {
+        ok("cluster level 6");
+        put(fileOf("a"), "size=1\n");
+        assertThat(exits(1, "rollback " + fileOf("a"))).contains("delete every file of a");
+
+        ok("cluster level 5");
+        assertThat(ok("rollback " + fileOf("a"))).contains("warning:", "rolled back 1 file");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "6, false", "6, true"})
+    void afterAnAbort_theGoodWriteStays(int level, boolean writtenMeanwhile) {
+        ok("cluster level " + level);
+        ok("set " + file + " log info");
+        stage("release " + environment + " --set orders/app.properties:size=2");
+        if (writtenMeanwhile) ok("set " + file + " log debug");
+        abort();
+
+        String refusal = exits(1, "rollback " + file);
+
+        assertThat(refusal).contains("already rolled back");
+        assertThat(ok(findAdvice(refusal, " --write"))).contains(writtenMeanwhile ? "debug -> info" : "log: info ->");
+    }
+
+    @Test
+    void refusedWrite_isSkippedOnlyBelowLevel6() {
+        ok("cluster level 6");
+        ok("set " + file + " size 2");
+        connect("i1", new Pool());
+        exits(1, "set " + file + " size many");
+        assertThat(exits(1, "rollback " + file)).contains("was refused");
+
+        ok("cluster level 5");
+        assertThat(ok("rollback " + file)).contains("warning:", "size: 2 -> 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app.properties", "new.properties"})
+    void secondRollback_undoesTheFirstOnlyBelowLevel6(String name) {
+        String target = environment + "/orders/" + name;
+        ok("cluster level 6");
+        put(target, "size=2\n");
+        assertThat(ok("rollback " + target)).doesNotContain("level 6");
+        assertThat(exits(1, "rollback " + target)).contains("already rolled back");
+
+        ok("cluster level 5");
+        assertThat(ok("rollback " + target)).contains("warning:", "level 6");
+        assertThat(ok("get " + target)).isEqualTo("size=2\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4, db.timeout, new, the rotated secret db.password",
+        "4, payments.url, new, the rotated secret db.password",
+        "4, db.user, old, because the same write changed db.user",
+        "5, db.timeout, old, changes a secret"
+    })
+    void rollbackToATime_ofASecretAndAnotherKey(int level, String key, String password, String message)
+            throws Exception {
+        ok("cluster level " + level);
+        put(file, key + "=1\ndb.password={secret}old\n");
+        String time = IncidentTest.markTime();
+        put(file, key + "=2\ndb.password={secret}new\n");
+
+        assertThat(ok("rollback " + environment + time)).contains(message);
+
+        assertThat(ok("get " + file + " db.password --reveal").strip()).isEqualTo(password);
+        assertThat(ok("get " + file + " " + key).strip()).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, checked, 0", "4, atomic, 0", "5, checked, 2", "5, atomic, 2"})
+    void pipeline_retriesAfterAFailedInstanceUpToLevel4(int level, String strategy, int code) throws Exception {
+        ok("cluster level " + level);
+        AtomicBoolean failed = new AtomicBoolean();
+        connect("i1", new Pool() {
+            @Override
+            public void apply(ConfigChange change) {
+                if (!failed.getAndSet(true)) throw new IllegalStateException("busy");
+            }
+        });
+        String job = prepareJob() + " --wait --strategy " + strategy;
+        node.refused("", job.split(" "));
+
+        assertThat(exits(code, job)).contains("the stopped value of size");
+        assertThat(ok("get " + file)).isEqualTo(code == 0 ? "size=2\n" : "size=1\n");
+    }
+
+    @Test
+    void abort_stillProtectsAtLevel4() throws Exception {
+        ok("cluster level 4");
+        String job = prepareJob();
+        stage(job);
+        abort();
+
+        assertThat(exits(2, job)).contains("the stopped value of size");
+    }
+
+    private String prepareJob() throws Exception {
+        write(environment + "/orders/default/app.properties", "size=2\n");
+        return "apply " + environment + " " + environment;
+    }
+
+    private void stage(String command) {
+        List<Config> fleet = List.of(connect("i1", new Pool()), connect("i2", new Pool()));
+        ok(command + " --strategy staged --stage 1:3600");
+        await().atMost(Duration.ofMinutes(1)).until(() -> fleet.stream().anyMatch(each -> each.getInt("size", 0) == 2));
+    }
+
+    private void abort() {
+        ok("rollout abort " + environment + " 1");
+        exits(9, "rollout watch " + environment + " 1");
+    }
+
+    private void applyToBoth(int size) throws Exception {
+        for (String each : List.of("a", "b"))
+            write(environment + "/" + each + "/default/app.properties", "size=" + size + "\n");
+        ok("apply " + environment + " " + environment);
+    }
+
+    private String fileOf(String application) {
+        return environment + "/" + application + "/app.properties";
+    }
+
+    /** Returns the suggested command that continues in this way after the environment. */
+    private String findAdvice(String refusal, String continuation) {
+        return refusal.substring(refusal.indexOf("rollback " + environment + continuation))
+                .split("'", 2)[0];
+    }
+}

@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 25]
+        java: [17, 21, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -27,3 +27,16 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - run: mvn verify
+      - run: ls dist/target/attune/lib > libraries.txt
+      - uses: actions/upload-artifact@v4
+        with:
+          name: jdk-${{ matrix.java }}
+          path: libraries.txt
+
+  # A library's POM can add dependencies for newer JDKs, which the full run would never test.
+  same-libraries:
+    needs: verify
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/download-artifact@v5
+      - run: diff --from-file jdk-17/libraries.txt jdk-21/libraries.txt jdk-25/libraries.txt

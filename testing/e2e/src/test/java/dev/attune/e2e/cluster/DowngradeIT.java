@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @OnlyInLongRun
 final class DowngradeIT {
-    private static final int RELEASED_LEVEL = 4;
+    private static final int RELEASED_LEVEL = 5;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<AttuneClient> clients = new ArrayList<>();
@@ -99,6 +99,20 @@ final class DowngradeIT {
         node.start();
         node.awaitReady(TIMEOUT);
         checkRecords();
+    }
+
+    @Test
+    void stoppedValuePinTunedValueAndQueue_continue() throws Exception {
+        UnfinishedWork work = new UnfinishedWork(cli);
+        work.create();
+
+        node.stop();
+        node.useRelease(earlier);
+        node.start();
+        node.awaitReady(TIMEOUT);
+
+        work.finish();
+        assertThat(Files.readString(node.log())).doesNotContain("level=ERROR");
     }
 
     @Test

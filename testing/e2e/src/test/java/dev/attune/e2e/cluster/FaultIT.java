@@ -49,7 +49,6 @@ class FaultIT {
     }
 
     @Test
-    @OnlyInLongRun
     void allNodesKilledAtOnce_loseNothing() throws Exception {
         run((cluster, load) -> {
             for (int i = 0; i < 2; i++) {
@@ -67,7 +66,6 @@ class FaultIT {
     }
 
     @Test
-    @OnlyInLongRun
     void pausedLeader_isReplacedAndServesNothingStaleWhenItResumes() throws Exception {
         run((cluster, load) -> writeWhilePaused(cluster.leader(), load));
     }

@@ -26,7 +26,8 @@ final class ReleasedRoutesTest {
     @Test
     void everyReleasedRoute_isStillAnswered(TestServer server) throws Exception {
         Set<String> routes = new LinkedHashSet<>();
-        for (String file : List.of("routes-0c429f6.txt", "routes-0b4cc7c4.txt", "routes-ecddaee0.txt"))
+        for (String file :
+                List.of("routes-0c429f6.txt", "routes-0b4cc7c4.txt", "routes-ecddaee0.txt", "routes-f659d3f1.txt"))
             routes.addAll(Recorded.lines(file));
         List<String> missing = new ArrayList<>();
         for (String line : routes) {

@@ -21,9 +21,9 @@ final class FleetSimulationTest {
     @OnlyInLongRun
     void a_thousand_seeds_break_no_rule_end_every_rollout_and_reach_every_marked_state() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
-        new SeedRunner(FleetSimulation::run, 2, 3).run(1, SEEDS, summary);
+        new SeedRunner(FleetSimulation::run, 2, 3).run(Long.getLong("attune.seed", 1), SEEDS, summary);
         System.out.printf(
-                "seeds 1 to %d: %d rollouts, %d virtual seconds%n", SEEDS, summary.calls(), summary.virtualSeconds());
+                "%d seeds: %d rollouts, %d virtual seconds%n", SEEDS, summary.calls(), summary.virtualSeconds());
         assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
                 .as("failed seeds")
                 .isEmpty();

@@ -21,7 +21,7 @@ final class SimulationTest {
     @OnlyInLongRun
     void a_thousand_seeds_break_no_invariant_and_reach_every_marked_state() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
-        new SeedRunner(Simulation::run, 2, 3).run(1, SEEDS, summary);
+        new SeedRunner(Simulation::run, 2, 3).run(Long.getLong("attune.seed", 1), SEEDS, summary);
         assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
                 .as("failed seeds")
                 .isEmpty();

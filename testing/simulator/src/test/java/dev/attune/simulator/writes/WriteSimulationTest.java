@@ -51,7 +51,7 @@ final class WriteSimulationTest {
     void manySeeds_haveTrueOutcomesAndReachEverySituation() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
         new SeedRunner(seed -> WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), null), 2, 3)
-                .run(1, SEEDS, summary);
+                .run(Long.getLong("attune.seed", 1), SEEDS, summary);
         assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
                 .isEmpty();
         assertThat(summary.unreached()).isEmpty();

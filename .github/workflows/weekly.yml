@@ -1,0 +1,32 @@
+# Every test, with fresh seeds. To repeat a failure, run .ci/run --all with the ATTUNE_SEED from the log.
+name: weekly
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  all:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    container:
+      image: node:20-bookworm
+      # The tests create network namespaces, mount small disks and kill process trees.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The released versions are built from their commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run --all
+        env:
+          ATTUNE_SEED: ${{ github.run_number }}0000

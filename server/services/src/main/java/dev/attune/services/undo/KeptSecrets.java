@@ -97,8 +97,7 @@ public final class KeptSecrets {
             Coordinate other = part.snapshot.file();
             for (String key : plainKeys.computeIfAbsent(part, Step::listPlainKeys)) {
                 if (level.enables(CompatibilityLevel.Behavior.SECRETS_RETURN_WITH_WRITE)) return true;
-                if (!other.application().equals(file.application())
-                        || !LoginKeys.belongsTo(key, secret, other.equals(file))) continue;
+                if (!other.application().equals(file.application()) || !LoginKeys.belongsTo(key, secret)) continue;
                 RequestWarnings.add(
                         WarningCode.SECRET_RESTORED,
                         "Rolling back " + file + " restores the earlier " + secret + ", because the same write changed "

@@ -17,13 +17,11 @@ final class LoginKeys {
 
     private LoginKeys() {}
 
-    /** Returns whether a key is the user name or address of a secret. In another file, the two must name their service. */
-    static boolean belongsTo(String key, String secret, boolean sameFile) {
+    /** Returns whether a key is the user name or address of a secret. */
+    static boolean belongsTo(String key, String secret) {
         List<String> words = split(key);
-        List<String> service = findService(words);
         return USER_OR_ADDRESS.matcher(String.join(" ", words)).matches()
-                && service.equals(findService(split(secret)))
-                && (sameFile || !service.isEmpty());
+                && findService(words).equals(findService(split(secret)));
     }
 
     private static List<String> split(String key) {

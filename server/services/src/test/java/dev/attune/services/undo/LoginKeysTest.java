@@ -26,12 +26,6 @@ final class LoginKeysTest {
         "'', app.conf, false"
     })
     void key_belongsToTheSecretOfItsService(String key, String secret, boolean belongs) {
-        assertThat(LoginKeys.belongsTo(key, secret, true)).isEqualTo(belongs);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"db.url, db.password, true", "url, password, false"})
-    void inAnotherFile_bothMustNameTheService(String key, String secret, boolean belongs) {
-        assertThat(LoginKeys.belongsTo(key, secret, false)).isEqualTo(belongs);
+        assertThat(LoginKeys.belongsTo(key, secret)).isEqualTo(belongs);
     }
 }

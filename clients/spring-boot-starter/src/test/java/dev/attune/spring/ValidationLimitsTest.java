@@ -2,6 +2,7 @@ package dev.attune.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.config.KeyStatus;
 import dev.attune.spring.live.ReleaseAttempt;
 import dev.attune.spring.live.ReleaseStep;
 import dev.attune.spring.source.PropertyDiff;
@@ -51,6 +52,11 @@ final class ValidationLimitsTest {
                 ConfigurableApplicationContext context = Started.app(server, "limits", Application.class)) {
             assertThat(Started.vote(server, context, "first", "broken: 1, size: 2"))
                     .isEqualTo("accepted");
+            assertThat(Started.awaitStatus(context, "size", KeyStatus.Effect.LIVE))
+                    .startsWith("not checked");
+            Started.vote(server, context, "checked", "broken: 1, size: 3");
+            assertThat(Started.awaitStatus(context, "size", KeyStatus.Effect.LIVE))
+                    .doesNotContain("not checked");
             assertThat(Started.vote(server, context, "second", "broken: 2, size: many"))
                     .startsWith("rejected");
         }

@@ -20,12 +20,14 @@ final class InternalErrors {
 
     private InternalErrors() {}
 
-    /** Runs one check of a release. An internal error skips only this check; any other exception is thrown. */
-    static void runCheck(Runnable check) {
+    /** Runs one check of a release. Returns false if an internal error has skipped it; any other exception is thrown. */
+    static boolean runCheck(Runnable check) {
         try {
             check.run();
+            return true;
         } catch (RuntimeException | LinkageError e) {
             if (!logIfInternal(e)) throw e;
+            return false;
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
@@ -147,6 +148,7 @@ public final class ReleaseSwitch
         private ConfigSnapshot applied;
         private FailedWrites failed = FailedWrites.NONE;
         private final Set<String> failedKeys = new HashSet<>();
+        private final SkippedChecks skipped = new SkippedChecks();
         private List<KeyStatus> statuses = List.of();
         private Set<String> forecastKeys = Set.of();
         private long dryRunStartNanos;
@@ -275,12 +277,14 @@ public final class ReleaseSwitch
 
         private List<ChangeForecast.Entry> forecast(ConfigSnapshot next) {
             boolean direct = usesSdkDirectly();
+            UnaryOperator<KeyStatus> mark = skipped.findMarker(next);
             PropertyDiff diff = diff(applied, next);
             diff.newValues().cancelWhen(this::isDryRunLate);
             return connection
                     .inspect(application, next, () -> statusResolver.forecastChange(forecastSteps(diff)))
                     .stream()
                     .filter(each -> !direct || !isLeftToSdk(diff, each.status()))
+                    .map(each -> new ChangeForecast.Entry(mark.apply(each.status()), each.warning()))
                     .toList();
         }
 
@@ -324,6 +328,7 @@ public final class ReleaseSwitch
         }
 
         private Optional<String> validate(ConfigSnapshot next, boolean dryRun) {
+            skipped.remove(next);
             try {
                 Optional<String> unreadable = connection.findUnreadable(application, new ConfigChange(applied, next));
                 if (unreadable.isPresent()) return unreadable;
@@ -331,24 +336,31 @@ public final class ReleaseSwitch
                 return connection.inspect(application, next, () -> {
                     if (dryRun) {
                         diff.newValues().cancelWhen(this::isDryRunLate);
-                        steps.forEach(step -> InternalErrors.runCheck(() -> step.validateDryRun(diff)));
+                        steps.forEach(step -> runCheck(next, () -> step.validateDryRun(diff)));
                         return Optional.empty();
                     }
-                    steps.forEach(step -> InternalErrors.runCheck(() -> step.validate(diff)));
-                    InternalErrors.runCheck(() -> {
+                    steps.forEach(step -> runCheck(next, () -> step.validate(diff)));
+                    runCheck(next, () -> {
                         if (!conditions.restoresBeans(diff)) return;
                         for (Participant each : participants)
                             each.validateSinceStartup(each.equals(this) ? next : each.applied);
                     });
                     if (rejectsRestarts && !connection.config(application).isRestartPlanned())
-                        InternalErrors.runCheck(() -> requireNoRestart(diff));
+                        runCheck(next, () -> requireNoRestart(diff));
                     return Optional.empty();
                 });
             } catch (RuntimeException | Error e) {
-                if (InternalErrors.logIfInternal(e)) return Optional.empty();
+                if (InternalErrors.logIfInternal(e)) {
+                    skipped.add(next);
+                    return Optional.empty();
+                }
                 LOG.debug("A release of " + application + " is invalid", e);
                 return Optional.of(BindFailureFormatter.describe(e));
             }
+        }
+
+        private void runCheck(ConfigSnapshot next, Runnable check) {
+            if (!InternalErrors.runCheck(check)) skipped.add(next);
         }
 
         private void requireNoRestart(PropertyDiff diff) {
@@ -412,6 +424,7 @@ public final class ReleaseSwitch
             applied = next;
             statuses = statusResolver.resolve(attempt, event::wasQueried);
             if (usesSdkDirectly()) statuses.removeIf(each -> isLeftToSdk(attempt.diff(), each));
+            statuses.replaceAll(skipped.findMarker(next));
             log(event);
             Set<String> restored = new HashSet<>(change.changedKeys());
             // The SDK does not know the keys of profile documents, so it would keep their failure.

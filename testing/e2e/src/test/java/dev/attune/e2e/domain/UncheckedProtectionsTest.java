@@ -113,9 +113,12 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
         String job = apply(name) + " --markdown comment.md" + STRICT;
 
         assertThat(exits(1, job)).contains("warning: ", "--accept-warning " + code);
-        assertThat(directory.resolve("comment.md")).content().contains("with warnings", "(`" + code + "`)");
+        assertThat(directory.resolve("comment.md")).content().contains("**Warning:**", "Warning codes: `" + code);
         assertThat(ok(job + "," + code + " -o json")).contains("\"code\" : \"" + code + "\"");
-        assertThat(directory.resolve("comment.md")).content().doesNotContain("with warnings");
+        assertThat(directory.resolve("comment.md"))
+                .content()
+                .contains("Accepted warning:")
+                .doesNotContain("**Warning:**", "with warnings");
         assertThat(exits(1, job + "," + code + "x")).contains("has no code");
         ok("cluster level 5");
         assertThat(ok(job)).contains("From compatibility level 6, this dry run fails");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Formats a dry run as a comment for a pull request. */
@@ -60,6 +61,10 @@ final class PlanMarkdown {
             else report.addItem("Note:", each);
         }
         if (vote != null) report.addVote(vote, ofKeys);
+        if (!warnings.isEmpty())
+            report.addItem(
+                    "Warning codes:",
+                    warnings.stream().map(CodedWarning::code).distinct().collect(Collectors.joining(",")));
         report.addFolded(
                 "Changed files",
                 plan.files().stream().map(each -> describe(each, diffs)).toList());
@@ -77,14 +82,13 @@ final class PlanMarkdown {
         if (!plan.problems().isEmpty()) return "invalid";
         String suffix = warns ? ", with warnings" : "";
         if (!plan.hasDrift()) return "no changes" + suffix;
-        if (vote == null || vote.outcome().equals(VoteResponse.UNCHECKED)) return "not checked" + suffix;
+        if (vote == null || vote.outcome().equals(VoteResponse.UNCHECKED)) return "not checked";
         if (!vote.outcome().equals(VoteResponse.ACCEPTED)) return "would be refused";
         return "accepted" + suffix;
     }
 
     private void addWarning(CodedWarning warning, String markdown) {
-        add("* " + (accepted.test(warning) ? "Accepted warning: " : "**Warning:** ") + markdown + " ("
-                + Markdown.inline(warning.code()) + ")");
+        add("* " + (accepted.test(warning) ? "Accepted warning: " : "**Warning:** ") + markdown);
     }
 
     private void addVote(VoteResponse vote, Map<VoteResponse.Key, CodedWarning> ofKeys) {

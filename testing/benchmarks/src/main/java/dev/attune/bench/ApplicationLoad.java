@@ -55,7 +55,7 @@ final class ApplicationLoad {
         load.idleKeys.addAll(load.keys);
         for (int i = 0; i < APPLICATIONS; i++) load.publish();
         for (int i = 0; i < INSTANCES; i++) {
-            Peer listener = cluster.connectForConfig();
+            Peer listener = cluster.connectForConfig(i);
             for (String key : load.keys) listener.watch(key, load::receive, load.failure::set);
         }
         return load;

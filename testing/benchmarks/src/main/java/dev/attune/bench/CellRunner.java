@@ -188,7 +188,7 @@ final class CellRunner {
         }
     }
 
-    /** Also reports what a write costs a node of Attune, as far as its version has the metrics. */
+    /** Also reports what a write costs all nodes of Attune together, as far as its version has the metrics. */
     private void measureCalls(Cell cell, ClosedLoopLoad.Call call)
             throws IOException, InterruptedException, ExecutionException {
         String before = readMetrics();
@@ -217,12 +217,14 @@ final class CellRunner {
                 .ifPresent(voted -> add(cell, "(% voted on)", 100 * voted / writes));
     }
 
-    /** Returns the metrics of Attune, once the writes so far are in its audit chain; nothing for another system. */
+    /** Returns the metrics of all nodes of Attune, once the writes so far are in its audit chain; nothing for another system. */
     private String readMetrics() throws IOException, InterruptedException {
         if (!(contender instanceof Contender.Attune attune)) return "";
         RestClient rest = connectRest(attune);
         rest.call("GET", "/api/v1/audit?limit=1", "");
-        return rest.call("GET", "/metrics", "");
+        StringBuilder metrics = new StringBuilder();
+        for (String each : cluster.endpoints()) metrics.append(rest.at(each).call("GET", "/metrics", ""));
+        return metrics.toString();
     }
 
     private static Optional<Double> findIncrease(String before, String after, String metric) {
@@ -234,7 +236,7 @@ final class CellRunner {
         return metrics.lines()
                 .filter(line -> line.startsWith(name + " "))
                 .map(line -> Double.valueOf(line.substring(name.length())))
-                .findFirst();
+                .reduce(Double::sum);
     }
 
     private RestClient connectRest(Contender.Attune attune) {

@@ -238,6 +238,13 @@ final class ContenderCluster implements AutoCloseable {
         return peer;
     }
 
+    /** Works like {@link #connectForConfig()}, but takes the nodes in turn, so that all systems have the same spread. */
+    Peer connectForConfig(int number) throws IOException {
+        Peer peer = contender.connectForConfig(List.of(endpoints.get(number % endpoints.size())));
+        peers.add(peer);
+        return peer;
+    }
+
     /** The first connection. */
     Peer peer() {
         return peers.get(0);

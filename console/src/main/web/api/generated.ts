@@ -2366,6 +2366,22 @@ export interface components {
             /** Format: int64 */
             release: number;
         };
+        RuleList: {
+            rules: components["schemas"]["RuleListEntry"][];
+        };
+        RuleListEntry: {
+            /** @description Such as schema, environment-key, rollout-policy, approvals or pin. */
+            kind: string;
+            /** @description Empty for a rule of the whole environment. */
+            application: string;
+            /** @description The file that has the rule as its content or setting; may be empty. */
+            file: string;
+            name: string;
+            /** @description False if it covers nothing. */
+            matches: boolean;
+            /** @description What it covers, or why it covers nothing. */
+            coverage: string;
+        };
         SavedChannelResponse: {
             channel: components["schemas"]["ChannelResponse"];
             /** @description Null unless the server generated a key for this request. */
@@ -3175,6 +3191,8 @@ export type RolloutResponseNotInEffect = components['schemas']['RolloutResponseN
 export type RolloutResponseRestarts = components['schemas']['RolloutResponseRestarts'];
 export type RotationResponse = components['schemas']['RotationResponse'];
 export type RotationResponseEntry = components['schemas']['RotationResponseEntry'];
+export type RuleList = components['schemas']['RuleList'];
+export type RuleListEntry = components['schemas']['RuleListEntry'];
 export type SavedChannelResponse = components['schemas']['SavedChannelResponse'];
 export type SearchResponse = components['schemas']['SearchResponse'];
 export type SearchResponseHit = components['schemas']['SearchResponseHit'];

@@ -36,7 +36,7 @@ public record Grant(String environment, String application, String file, Set<Ver
     }
 
     /** Returns whether this grant covers the file. An empty argument matches any pattern. */
-    boolean covers(String env, String app, String name) {
+    public boolean covers(String env, String app, String name) {
         return (env.isEmpty() || matches(environment, env))
                 && (app.isEmpty() || matches(application, app))
                 && (name.isEmpty() || matches(file, name));

@@ -3,6 +3,7 @@ package dev.attune.model.config;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -37,6 +38,13 @@ public final class NearestKey {
 
     /** Returns the words that suggest the nearest of the known keys; empty if none is near. Of equally near keys, the first wins. */
     public static String suggest(String unknown, Collection<String> known) {
+        return find(unknown, known)
+                .map(nearest -> "did you mean " + nearest + "?")
+                .orElse("");
+    }
+
+    /** Returns the nearest of the known keys, if any is near. */
+    public static Optional<String> find(String unknown, Collection<String> known) {
         NearestKey search = new NearestKey(LAST_INDEX.matcher(unknown).replaceFirst(""));
         String nearest = "";
         int least = UNRELATED;
@@ -48,7 +56,7 @@ public final class NearestKey {
             least = distance;
             nearest = each;
         }
-        return nearest.isEmpty() ? "" : "did you mean " + nearest + "?";
+        return nearest.isEmpty() ? Optional.empty() : Optional.of(nearest);
     }
 
     /** Compares only the segments that differ, so that a long common prefix does not make two short names similar. */

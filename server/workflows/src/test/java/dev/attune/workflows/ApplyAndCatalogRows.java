@@ -25,6 +25,7 @@ import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.apply.SourceRef;
 import dev.attune.workflows.catalog.CatalogService;
+import dev.attune.workflows.rules.RuleService;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -86,6 +87,12 @@ final class ApplyAndCatalogRows {
                 "ApplyService.recordStatus/3",
                 Set.of(Verb.EDIT),
                 by -> apply.recordStatus(by, source, new SourceStatusRequest("ok", 1L)));
+        RuleService rules = new RuleService(reads, files.pipeline().rules(), audit);
+        matrix.row("RuleService.list/3", Set.of(Verb.READ), by -> rules.list(by, "prod", "orders"));
+        matrix.row(
+                "RuleService.copy/4",
+                Set.of(Verb.ADMIN),
+                ServiceMatrix.run(by -> rules.copy(by, "prod", "orders", "renamed")));
         CatalogService catalog = new CatalogService(reads, files.reader(), audit);
         matrix.row("CatalogService.describe/3", Set.of(Verb.READ), by -> catalog.describe(by, "prod", "orders"));
         matrix.row(

@@ -41,6 +41,7 @@ import dev.attune.workflows.overview.OverviewService;
 import dev.attune.workflows.overview.UnsetSecrets;
 import dev.attune.workflows.promotion.PromotionScope;
 import dev.attune.workflows.promotion.PromotionService;
+import dev.attune.workflows.rules.RuleService;
 import dev.attune.workflows.timeline.TimelineService;
 import java.time.Clock;
 import java.util.List;
@@ -73,6 +74,7 @@ final class WorkflowPermissionsTest {
                 ApplyService.class,
                 BulkFileService.class,
                 CatalogService.class,
+                RuleService.class,
                 DraftService.class,
                 HistoryService.class,
                 OverviewService.class,

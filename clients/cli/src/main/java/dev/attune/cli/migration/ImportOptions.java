@@ -55,8 +55,10 @@ public record ImportOptions(
     }
 
     boolean excludes(String path) {
-        return excludes.stream()
-                .anyMatch(each ->
-                        FileSystems.getDefault().getPathMatcher("glob:" + each).matches(Path.of(path)));
+        return excludes.stream().anyMatch(each -> matches(each, path));
+    }
+
+    static boolean matches(String pattern, String path) {
+        return FileSystems.getDefault().getPathMatcher("glob:" + pattern).matches(Path.of(path));
     }
 }

@@ -2,8 +2,11 @@ package dev.attune.cli.migration;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The systems whose exports can be imported. */
 public enum SourceSystem {
@@ -40,6 +43,12 @@ public enum SourceSystem {
     }
 
     private static void exclude(ImportOptions options, SourceFiles source) {
+        List<String> paths = new ArrayList<>(source.files().keySet());
+        Stream.concat(source.refused().stream(), source.skipped().stream()).forEach(each -> paths.add(each.path()));
+        // Only a note, because a pipeline may exclude files as a precaution.
+        for (String pattern : options.excludes())
+            if (paths.stream().noneMatch(path -> ImportOptions.matches(pattern, path)))
+                source.note("--exclude " + pattern + " matches no file.");
         source.refused().removeIf(each -> options.excludes(each.path()));
         for (Iterator<Map.Entry<String, byte[]>> all = source.files().entrySet().iterator(); all.hasNext(); ) {
             String file = all.next().getKey();

@@ -10,6 +10,7 @@ public enum WarningCode {
 
     // Rules
     MATCHES_NOTHING,
+    UNPROTECTED,
 
     // Instances
     INSTANCES_REFUSED,

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The parsed content of a file, which all checks share so that it is parsed only once. Not thread-safe. */
@@ -25,7 +26,8 @@ public final class Document {
     private final String text;
     private final List<Part> parts;
     private final @Nullable Map<String, String> keys;
-    private final Supplier<Map<String, JsonNode>> structure;
+    // Builds the trees, and rearranges that of each document before profiles are merged.
+    private final Function<UnaryOperator<JsonNode>, Map<String, JsonNode>> structure;
     private final Set<String> suppliedSecrets;
     private @Nullable Map<String, JsonNode> trees;
     private boolean repeatsKeys;
@@ -43,9 +45,10 @@ public final class Document {
             case PROPERTIES -> {
                 List<Part> read = PropertiesDocument.parts(text, limits);
                 parts = read;
-                structure = () -> {
+                structure = arrange -> {
                     TreeBudget budget = new TreeBudget(limits);
-                    return Trees.all(read, i -> Trees.nested(read.get(i).keys(), budget), limits);
+                    return Trees.all(
+                            read, i -> arrange.apply(Trees.nested(read.get(i).keys(), budget)), limits);
                 };
             }
             case YAML -> {
@@ -56,27 +59,27 @@ public final class Document {
                 repeatsKeys = size.repeatsKeys();
                 parts = read;
                 // The nodes take many times the memory of the keys, so they are not retained.
-                structure = () -> {
+                structure = arrange -> {
                     List<YamlDocument.Root> again = YamlDocument.read(text, limits);
-                    return Trees.all(read, i -> YamlDocument.tree(again.get(i), limits), limits);
+                    return Trees.all(read, i -> arrange.apply(YamlDocument.tree(again.get(i), limits)), limits);
                 };
             }
             case JSON -> {
                 String json = Format.isFixed(file) ? text : JsonComments.blank(text);
                 parts = whole(JsonDocument.keys(json, limits));
-                structure = () -> Map.of("", Trees.json(json));
+                structure = arrange -> Map.of("", arrange.apply(Trees.json(json)));
             }
             case TOML -> {
                 parts = whole(TomlDocument.keys(text, limits));
-                structure = () -> Map.of("", TomlDocument.tree(text, limits));
+                structure = arrange -> Map.of("", arrange.apply(TomlDocument.tree(text, limits)));
             }
             case XML -> {
                 parts = whole(XmlDocument.keys(XmlDocument.parse(text, limits), limits));
-                structure = () -> Map.of("", Trees.xml(XmlDocument.parse(text, limits)));
+                structure = arrange -> Map.of("", arrange.apply(Trees.xml(XmlDocument.parse(text, limits))));
             }
             default -> {
                 parts = List.of();
-                structure = () -> {
+                structure = arrange -> {
                     throw new InvalidDocumentException(
                             0, 0, file + " is plain text or encrypted as a whole (expected: keys and values)");
                 };
@@ -87,7 +90,10 @@ public final class Document {
         keys = syntax.hasKeys() ? Part.merged(parts) : null;
     }
 
-    private Document(Document parsed, Set<String> suppliedSecrets) {
+    private Document(
+            Document parsed,
+            Set<String> suppliedSecrets,
+            Function<UnaryOperator<JsonNode>, Map<String, JsonNode>> structure) {
         this.file = parsed.file;
         this.format = parsed.format;
         this.bytes = parsed.bytes;
@@ -95,7 +101,7 @@ public final class Document {
         this.text = parsed.text;
         this.parts = parsed.parts;
         this.keys = parsed.keys;
-        this.structure = parsed.structure;
+        this.structure = structure;
         this.repeatsKeys = parsed.repeatsKeys;
         this.suppliedSecrets = suppliedSecrets;
     }
@@ -210,12 +216,17 @@ public final class Document {
 
     /** Returns the same content for another thread, without parsing it again. */
     public Document copy() {
-        return new Document(this, suppliedSecrets);
+        return new Document(this, suppliedSecrets, structure);
     }
 
     /** Returns the same content with these {@link #suppliedSecrets}. */
     public Document withSuppliedSecrets(Set<String> ciphertexts) {
-        return ciphertexts.equals(suppliedSecrets) ? this : new Document(this, ciphertexts);
+        return ciphertexts.equals(suppliedSecrets) ? this : new Document(this, ciphertexts, structure);
+    }
+
+    /** Returns the same content with other {@link #trees}. The function gets each document before profiles are merged. */
+    public Document rearrange(UnaryOperator<JsonNode> arrange) {
+        return new Document(this, suppliedSecrets, then -> structure.apply(tree -> then.apply(arrange.apply(tree))));
     }
 
     /**
@@ -296,7 +307,7 @@ public final class Document {
         Map<String, JsonNode> made = trees;
         if (made == null) {
             limits.announce(TEXT_WEIGHT * bytes.size());
-            trees = made = structure.get();
+            trees = made = structure.apply(UnaryOperator.identity());
         }
         return made;
     }

@@ -2,6 +2,7 @@ package dev.attune.config.promotion;
 
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.format.DerivedMemoryLimit;
+import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;

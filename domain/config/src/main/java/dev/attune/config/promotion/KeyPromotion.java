@@ -10,6 +10,7 @@ import dev.attune.config.edit.TextCopier;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;

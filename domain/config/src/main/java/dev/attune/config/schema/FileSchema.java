@@ -55,11 +55,13 @@ public final class FileSchema {
                     .metaSchemaFactory((iri, factory, config) -> ViolationLimiter.limit(
                             DefaultJsonMetaSchemaFactory.getInstance().getMetaSchema(iri, factory, config))));
 
+    private final JsonNode source;
     private final CompiledSchema strict;
     private final CompiledSchema loose;
     private final boolean usesUnevaluated;
 
     private FileSchema(JsonNode source) {
+        this.source = source;
         this.strict = new CompiledSchema(budget -> FACTORY.getSchema(source, config(false, budget)));
         this.loose = new CompiledSchema(budget -> FACTORY.getSchema(source, config(true, budget)));
         this.usesUnevaluated =
@@ -142,6 +144,50 @@ public final class FileSchema {
             throw invalid(
                     "with its imports, " + layers.get(0).file() + " does not match its schema",
                     new LinkedHashSet<>(problems.values()));
+    }
+
+    /** Checks the keys that {@link #check} does not see, because the file spells or nests them differently from the schema. */
+    public void checkOtherSpellings(Document document) {
+        Document aligned = align(document);
+        if (!aligned.equals(document)) check(aligned);
+    }
+
+    /** Does for {@link #checkImports} what {@link #checkOtherSpellings(Document)} does for a single file. */
+    public void checkOtherSpellings(List<Document> layers, List<Document> tolerated) {
+        if (layers.isEmpty() || !hasImports(layers.get(0))) return;
+        List<Document> aligned = layers.stream().map(this::align).toList();
+        if (!aligned.equals(layers))
+            checkImports(aligned, tolerated.stream().map(this::align).toList());
+    }
+
+    private Document align(Document document) {
+        return new SpellingAligner(source, document.limits()).align(document);
+    }
+
+    /** Returns the paths of the values that the schema names and would refuse, in a file that need not be complete. */
+    public List<String> findRefusedValues(Document document) {
+        return findViolations(List.of(align(document))).values().stream()
+                .filter(each ->
+                        each.getInstanceNode() != null && each.getInstanceNode().isValueNode())
+                .filter(each -> each.getEvaluationPath().toString().contains("/properties/"))
+                .map(each -> each.getInstanceLocation().toString())
+                .distinct()
+                .toList();
+    }
+
+    /** Counts the keys of a file that the schema describes, in any spelling. */
+    public int countCheckedKeys(Document document) {
+        return document.values().isEmpty() ? 0 : new SpellingAligner(source, document.limits()).countChecked(document);
+    }
+
+    /** Returns a sentence for each of the first keywords that look misspelled. */
+    public List<String> describeMisspelledKeywords() {
+        Map<String, String> found = new LinkedHashMap<>();
+        KeywordChecker.collect(source, found);
+        return found.entrySet().stream()
+                .map(each -> "the keyword " + each.getKey() + " is unknown and checks nothing. Did you mean "
+                        + each.getValue() + "?")
+                .toList();
     }
 
     private Map<List<String>, ValidationMessage> findViolations(List<Document> layers) {

@@ -118,6 +118,17 @@ public record CompatibilityLevel(int number) {
         ALL_AUTHORS_COUNT(
                 6,
                 "An author cannot approve a change that has many authors, or the promotion of a value that is over 50 releases old."),
+        PATTERNS_COVER_MORE(
+                6,
+                "A rollout policy also covers the keys below its patterns and their other spellings, and * covers files without keys."),
+        SCHEMAS_MATCH_SPELLINGS(
+                6, "A schema also checks dotted keys, and other spellings such as maxSize for max-size."),
+        GUARD_TARGETS_CHECKED(
+                6,
+                "A rollout is refused if the policy in guardsFrom is gone, or if no metric of a PromQL guard exists, however the query is written."),
+        RULES_FOLLOW_RENAME(
+                6,
+                "A rename takes approvals, freezes, kill switches, pins and pauses along, and the stricter rule wins."),
         ;
 
         private final int since;

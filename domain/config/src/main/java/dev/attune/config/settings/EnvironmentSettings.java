@@ -122,6 +122,14 @@ public record EnvironmentSettings(
                 needed, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, null);
     }
 
+    /** Returns these settings with another number of approvals for one application. */
+    public EnvironmentSettings withApprovals(String application, int count) {
+        Map<String, Integer> next = new TreeMap<>(applicationApprovals);
+        next.put(application, count);
+        return new EnvironmentSettings(
+                approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, next);
+    }
+
     /** Describes the approvals and the present or future freezes that these settings have and the next ones lack. */
     public List<String> listRelaxedBy(EnvironmentSettings next, long nowMillis) {
         List<String> relaxed = new ArrayList<>();

@@ -72,7 +72,8 @@ public final class OfflineValidator {
                 warnings.add(tag.toFailure().getMessage());
             });
             if (file.file().endsWith(".policy")) warnings.add("policies are not checked offline");
-            if (file.file().endsWith(FileSchema.SUFFIX)) FileSchema.of(document);
+            if (file.file().endsWith(FileSchema.SUFFIX))
+                warnings.addAll(FileSchema.of(document).describeMisspelledKeywords());
             if (file.file().equals(FlagFileValidator.FILE) && FlagFileValidator.definesFlags(document)) {
                 FlagFileValidator.validate(document);
                 FlagFileValidator.requireKnownVariants(document);
@@ -116,8 +117,16 @@ public final class OfflineValidator {
         FileSchema schema = schemas.computeIfAbsent(found, absent -> readDependency(absent, FileSchema::of));
         schema.check(document);
         Map<Coordinate, Document> imported = new LinkedHashMap<>(Map.of(file, document));
-        if (collectImports(file, file, imported)) schema.checkImports(List.copyOf(imported.values()), List.of());
+        boolean complete = collectImports(file, file, imported);
+        if (complete) schema.checkImports(List.copyOf(imported.values()), List.of());
         else warnings.add("required keys are not checked, because an imported file is not given");
+        try {
+            schema.checkOtherSpellings(document);
+            if (complete) schema.checkOtherSpellings(List.copyOf(imported.values()), List.of());
+        } catch (AttuneException e) {
+            // The cluster's level is unknown here.
+            warnings.add("refused from compatibility level 6: " + e.getMessage());
+        }
     }
 
     /** Adds what a file imports, in order of precedence. Returns whether all of it is given. */

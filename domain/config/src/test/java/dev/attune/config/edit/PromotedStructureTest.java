@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyDifference;
-import dev.attune.config.promotion.KeyPatterns;
 import dev.attune.config.promotion.KeyPromotion;
 import dev.attune.model.Bytes;
 import java.util.List;

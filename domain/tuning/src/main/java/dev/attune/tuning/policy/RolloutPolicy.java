@@ -61,26 +61,4 @@ public record RolloutPolicy(
                         "stage: " + instances + ", " + share + " (expected: 1.. or 0..100%)");
         }
     }
-
-    /** Returns whether the policy covers a key. */
-    public boolean matches(String key) {
-        return keys.stream().anyMatch(pattern -> matches(pattern, key));
-    }
-
-    /**
-     * Matches each literal part at its first occurrence. That needs no backtracking, so both lengths limit the work.
-     */
-    private static boolean matches(String pattern, String key) {
-        String[] parts = pattern.split("\\*", -1);
-        if (parts.length == 1) return pattern.equals(key);
-        if (!key.startsWith(parts[0])) return false;
-        int at = parts[0].length();
-        for (int i = 1; i < parts.length - 1; i++) {
-            int found = key.indexOf(parts[i], at);
-            if (found < 0) return false;
-            at = found + parts[i].length();
-        }
-        String tail = parts[parts.length - 1];
-        return key.length() - tail.length() >= at && key.endsWith(tail);
-    }
 }

@@ -1,9 +1,11 @@
 package dev.attune.autopilot.prometheus;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.verdicts.Guards;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.concurrent.Futures;
@@ -12,8 +14,10 @@ import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.tuning.policy.GuardSpec;
 import dev.attune.tuning.signal.ExternalQuery;
+import dev.attune.tuning.signal.PromQlSelectors;
 import dev.attune.tuning.signal.PromQlTemplate;
 import dev.attune.tuning.signal.Reading;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -64,18 +68,48 @@ public record ExternalGuardCheck(
 
     /** A misspelt metric or a label without the instance id would leave the canaries unguarded until the stage's deadline. */
     private String findAbsentSeries(SignalScope scope, GuardSpec.PromQl guard) {
-        String presence = guard.query().toPresenceQuery();
-        if (presence.isEmpty() || !level.get().enables(Behavior.GUARD_SERIES_CHECKED)) return "";
         List<String> ids = instances.list(scope.environment(), scope.application(), ReadLevel.STALE).value().stream()
                 .map(each -> each.spec().id())
                 .limit(INSTANCES_MAX)
                 .toList();
-        if (ids.isEmpty()) return "";
+        String presence = guard.query().toPresenceQuery();
+        if (guard.guard().critical()
+                && !presence.isEmpty()
+                && !ids.isEmpty()
+                && level.get().enables(Behavior.GUARD_SERIES_CHECKED)
+                && query(scope, presence, ids).reading().isMissing()) return ExternalQueryPoller.NO_SERIES;
+        return findAbsentMetrics(scope, guard, ids);
+    }
+
+    /** Warns of the metrics that do not exist, or returns them if the rollout must be refused. */
+    private String findAbsentMetrics(SignalScope scope, GuardSpec.PromQl guard, List<String> ids) {
+        String name = guard.guard().name();
+        List<String> selectors = PromQlSelectors.list(guard.query(), !ids.isEmpty());
+        List<String> absent = new ArrayList<>();
+        for (String selector : selectors) {
+            PrometheusResponse response = query(scope, "count(" + selector + ")", ids);
+            if (response.failed()) {
+                RequestWarnings.add(
+                        WarningCode.NOT_CHECKED,
+                        "The metrics of guard " + name + " were not checked: "
+                                + response.reading().missing());
+                return "";
+            }
+            if (response.reading().isMissing()) absent.add(selector);
+        }
+        boolean all = absent.size() == selectors.size();
+        // Another metric as the fallback says that a counter appears only with its first event.
+        if (absent.isEmpty() || (!all && !guard.query().text().contains("vector"))) return "";
+        String problem = "Prometheus has no series of " + String.join(", ", absent);
+        if (all && guard.guard().critical() && level.get().enables(Behavior.GUARD_TARGETS_CHECKED)) return problem;
+        RequestWarnings.add(WarningCode.MATCHES_NOTHING, "Guard " + name + " may miss a failure: " + problem + ".");
+        return "";
+    }
+
+    private PrometheusResponse query(SignalScope scope, String promQl, List<String> ids) {
         String any = PromQlTemplate.matchAny(ids);
-        ExternalQuery query = ExternalQuery.promQl(PromQlTemplate.fill(presence, Map.of("canary", any, "group", any)));
-        return Futures.await(prometheus.query(scope, query, ids)).reading().isMissing()
-                ? ExternalQueryPoller.NO_SERIES
-                : "";
+        return Futures.await(prometheus.query(
+                scope, ExternalQuery.promQl(PromQlTemplate.fill(promQl, Map.of("canary", any, "group", any))), ids));
     }
 
     private static void refuse(GuardSpec guard, String problem) {

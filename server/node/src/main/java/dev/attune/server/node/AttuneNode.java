@@ -77,6 +77,7 @@ import dev.attune.storage.log.LogOptions;
 import dev.attune.storage.log.SyncTimer;
 import dev.attune.transport.NettyPeerTransport;
 import dev.attune.tuning.signal.Steps;
+import dev.attune.workflows.rules.UnmatchedRules;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -351,6 +352,12 @@ public final class AttuneNode implements AutoCloseable {
         Autopilot.Engine tuning = autopilot.createEngine(rollouts);
         ChangeService changes = services.mount(table, leader, directory, rollouts, tuning);
         rollouts.mount(table);
+        problems.shared()
+                .add(
+                        "rules",
+                        new UnmatchedRules(
+                                new KeyspaceClient(core.keyspace()),
+                                files.pipeline().rules()));
         problems.shared().add("rollouts", rollouts.createProblemSource());
         problems.mount(table, leader);
         tuning.start(table, leader::every);

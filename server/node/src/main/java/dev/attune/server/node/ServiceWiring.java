@@ -67,6 +67,8 @@ import dev.attune.workflows.overview.OverviewService;
 import dev.attune.workflows.overview.UnsetSecrets;
 import dev.attune.workflows.promotion.PromotionRoutes;
 import dev.attune.workflows.promotion.PromotionService;
+import dev.attune.workflows.rules.RuleRoutes;
+import dev.attune.workflows.rules.RuleService;
 import dev.attune.workflows.timeline.TimelineRoutes;
 import dev.attune.workflows.timeline.TimelineService;
 import java.time.Clock;
@@ -132,7 +134,8 @@ final class ServiceWiring {
                 .mount(table);
 
         SettingsService settings = new SettingsService(reads, audit);
-        new SettingsRoutes(settings).mount(table);
+        new SettingsRoutes(settings, fileServices.pipeline().rules()).mount(table);
+        new RuleRoutes(new RuleService(reads, fileServices.pipeline().rules(), audit)).mount(table);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, clock, fileServices.pipeline().rolloutIndex());
         new BulkFileRoutes(new BulkFileService(files, settings, retention)).mount(table);

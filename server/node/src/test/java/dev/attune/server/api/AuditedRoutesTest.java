@@ -62,6 +62,8 @@ final class AuditedRoutesTest {
             Map.entry("deleteEnvironment", "environment.delete"),
             Map.entry("putApplication", "application.put"),
             Map.entry("deleteApplication", "application.delete"),
+            Map.entry("copyEnvironmentRules", "rules.copy"),
+            Map.entry("copyApplicationRules", "rules.copy"),
             Map.entry("putCatalogSettings", "catalog.settings"),
             Map.entry("editChange", "change.edit"),
             Map.entry("submitChange", "change.submit"),
@@ -245,6 +247,8 @@ final class AuditedRoutesTest {
         as.done("POST", source, "{\"adopt\":[],\"forget\":[\"a/default/a.txt\"],\"keepChanges\":[]}");
         for (String path : List.of("/api/v1/envs/empty", "/api/v1/envs/applied/apps/empty")) {
             as.done("PUT", path, "{}");
+            as.done("GET", path + "/rules", "");
+            as.done("POST", path + "/rules/copy?to=renamed", "");
             as.done("GET", path, "");
             as.done("DELETE", path, "");
         }

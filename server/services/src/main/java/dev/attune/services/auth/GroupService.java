@@ -49,6 +49,7 @@ public final class GroupService {
                 Operation.Put.of(Scope.groupKey(name), group.encode()),
                 audit.record(caller.name(), "group.put", name, ""));
         group.requireFeatures(reads);
+        group.checkNames(reads, caller);
         KeyspaceClient.Done done = reads.run(new Operation.Txn(List.of(), writes, List.of()));
         return done.revision();
     }

@@ -3,15 +3,19 @@ package dev.attune.services.auth;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.access.Grant;
 import dev.attune.access.KeyGrant;
+import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.PackedStrings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.files.UnknownName;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +71,33 @@ public record Scope(
 
     public static Scope decode(Bytes stored) {
         return stored.equals(NONE_STORED) ? NONE : Records.read(stored, Scope.class);
+    }
+
+    /** Warns of unknown groups. A grant often precedes its files, so its name is reported only if it resembles another. */
+    void checkNames(KeyspaceClient store, Principal caller) {
+        for (String group : groups)
+            if (store.one(groupKey(group), ReadLevel.LINEARIZABLE).isEmpty())
+                UnknownName.find(
+                                "group",
+                                group,
+                                store
+                                        .found(
+                                                Operation.Range.of(allGroups()).withView(Operation.View.KEYS_ONLY),
+                                                ReadLevel.STALE)
+                                        .keyValues()
+                                        .stream()
+                                        .map(each -> groupOf(each.key()))
+                                        .toList())
+                        .ifPresent(name -> name.warn("A group membership"));
+        for (Grant each : grants)
+            if (UnknownName.isWellFormed(each.environment()))
+                UnknownName.find(
+                                store,
+                                caller.rights(),
+                                each.environment(),
+                                UnknownName.isWellFormed(each.application()) ? each.application() : "")
+                        .filter(name -> name.meant().isPresent())
+                        .ifPresent(name -> name.warn("A grant"));
     }
 
     /** Fails while a node of an earlier version would misread this scope. */

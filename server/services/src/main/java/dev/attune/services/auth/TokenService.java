@@ -185,6 +185,7 @@ public final class TokenService implements Authorizer {
      */
     public Created create(Principal caller, String name, Role role, Optional<Duration> validFor, Scope scope) {
         caller.require(Permission.ADMIN);
+        scope.checkNames(reads, caller);
         requireScopeForRole(role, scope);
         CallerNames.require(name);
         long now = clock.millis();
@@ -243,6 +244,7 @@ public final class TokenService implements Authorizer {
     /** Replaces the role and the grants of a token, and closes its streams. The last administrator token keeps its role. */
     public void update(Principal caller, String id, Role role, Scope scope) {
         caller.require(Permission.ADMIN);
+        scope.checkNames(reads, caller);
         requireScopeForRole(role, scope);
         Target target = findTarget(id, role != Role.ADMIN);
         if (target.token().isOfLogin())

@@ -31,7 +31,7 @@ import java.util.function.Function;
  */
 public final class TrustService {
     private static final String FOLDER = "trust/";
-    private static final String RULES = FOLDER + "rule/";
+    static final String RULES = FOLDER + "rule/";
 
     private final KeyspaceClient store;
     private final Audit audit;
@@ -70,6 +70,7 @@ public final class TrustService {
         caller.require(Permission.ADMIN);
         rule.requireValid();
         store.requireFeature(ClusterFeature.WORKLOAD_IDENTITY);
+        new Scope(rule.grants(), rule.groups()).checkNames(store, caller);
         // A rule can be narrowed while its issuer is down.
         TrustRule.IssuerKeys known =
                 Futures.await(read(ReadLevel.LINEARIZABLE)).keys().get(rule.issuer());

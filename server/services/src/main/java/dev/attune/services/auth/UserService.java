@@ -73,6 +73,7 @@ public final class UserService {
      */
     public String create(Principal caller, String name, Role role, Scope scope, Optional<String> chosen) {
         caller.require(Permission.ADMIN);
+        scope.checkNames(reads, caller);
         // The name becomes a segment of a URL path, where . and .. have a meaning.
         if (CallerNames.require(name).codePoints().noneMatch(Character::isLetterOrDigit))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "name: only signs (expected: a letter or digit)");
@@ -90,6 +91,7 @@ public final class UserService {
     /** Replaces the role and the grants of a user, also in the user's current logins. */
     public void update(Principal caller, String name, Role role, Scope scope) {
         caller.require(Permission.ADMIN);
+        scope.checkNames(reads, caller);
         requireValidAccess(role, scope);
         change(name, (user, active) -> {
             List<Operation> writes = new ArrayList<>();

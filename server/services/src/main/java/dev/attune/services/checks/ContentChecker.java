@@ -1,5 +1,6 @@
 package dev.attune.services.checks;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.YamlTags;
 import dev.attune.config.instance.InstanceRecord;
@@ -9,6 +10,7 @@ import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.config.template.TemplateRenderer;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -70,6 +72,10 @@ public final class ContentChecker {
         TxnAttachments bound = ReferenceBinder.bind(snapshot, content, pending)
                 .withCompares(snapshot.unchanged())
                 .withCompares(schema);
+        if (PolicyTexts.isMisnamed(file, content.text()))
+            RequestWarnings.add(
+                    WarningCode.MATCHES_NOTHING,
+                    "The policy in " + file + " has no effect, because the file name does not end in .policy.");
         if (!PolicyTexts.isPolicy(file)) return bound;
         policyCheck.check(snapshot, content.text(), pending);
         return bound.with(PolicyTexts.planIndexEntry(file));
@@ -93,6 +99,10 @@ public final class ContentChecker {
                                         file.application() + "/" + each.spec().id(), true, state.reason())
                                 + ". To publish it anyway, use --force.");
         }
+    }
+
+    public Schemas schemas() {
+        return schemas;
     }
 
     /** Starts the check of the schemas that span imports, in the view and environment of this snapshot. */

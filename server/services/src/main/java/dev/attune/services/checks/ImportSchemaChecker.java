@@ -191,7 +191,13 @@ public final class ImportSchemaChecker {
         if (!ownChange) before.load();
         FileSchema compiled = readSchema(schema.get());
         try {
-            compiled.checkImports(List.copyOf(after.layers.values()), List.copyOf(before.layers.values()));
+            List<Document> layers = List.copyOf(after.layers.values());
+            List<Document> tolerated = List.copyOf(before.layers.values());
+            compiled.checkImports(layers, tolerated);
+            Schemas.checkOtherSpellings(
+                    view,
+                    after.layers.keySet().iterator().next(),
+                    () -> compiled.checkOtherSpellings(layers, tolerated));
         } catch (InvalidDocumentException e) {
             throw e.and("in application " + name.application() + ", cluster " + after.cluster + after.variant);
         }

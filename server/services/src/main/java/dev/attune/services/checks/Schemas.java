@@ -1,6 +1,7 @@
 package dev.attune.services.checks;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
@@ -9,8 +10,11 @@ import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.schema.FileSchema;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.Caches;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
@@ -25,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Validates contents against the schema in their file's settings, and caches compiled schemas. Thread-safe. */
-final class Schemas {
+public final class Schemas {
     private static final int CACHED_MAX = 64;
 
     private final Cache<String, FileSchema> compiled = Caches.createSoft(CACHED_MAX);
@@ -37,7 +41,9 @@ final class Schemas {
     List<Compare> check(FileSnapshot snapshot, Document text, PendingFiles pending) {
         Coordinate file = snapshot.file();
         FileSettings settings = snapshot.settings();
-        if (file.file().endsWith(FileSchema.SUFFIX)) FileSchema.of(text);
+        if (file.file().endsWith(FileSchema.SUFFIX))
+            for (String each : FileSchema.of(text).describeMisspelledKeywords())
+                RequestWarnings.add(WarningCode.MATCHES_NOTHING, "In the schema " + file + ", " + each);
         if (settings.schema().isEmpty()) return List.of();
         List<Compare> conditions = new ArrayList<>();
         for (String overlay : Lookup.order(file.cluster(), "")) {
@@ -48,8 +54,15 @@ final class Schemas {
                     FileKeys.pointer(schema), pointer.map(Pointer::revision).orElse(0L)));
             Bytes next = pending.contents().getOrDefault(schema, Bytes.EMPTY);
             if (next.isEmpty() && pointer.map(Pointer::isDeleted).orElse(true)) continue;
-            (next.isEmpty() ? schema(snapshot.view(), schema, pointer.orElseThrow()) : compile(schema, next))
-                    .check(text);
+            FileSchema found =
+                    next.isEmpty() ? schema(snapshot.view(), schema, pointer.orElseThrow()) : compile(schema, next);
+            found.check(text);
+            checkOtherSpellings(snapshot.view(), file, () -> found.checkOtherSpellings(text));
+            if (text.keys() == null)
+                RequestWarnings.add(
+                        WarningCode.NOT_CHECKED,
+                        "The schema of " + file
+                                + " was not checked, because the file has no keys. Declare its format with --format.");
             return conditions;
         }
         throw new InvalidDocumentException(
@@ -59,6 +72,17 @@ final class Schemas {
                         + " (expected: release it first, or remove it from the file's settings)");
     }
 
+    /** Runs a check whose failure is only a warning at the earlier levels. */
+    static void checkOtherSpellings(StoreView view, Coordinate file, Runnable check) {
+        try {
+            check.run();
+        } catch (AttuneException e) {
+            if (view.store().compatibilityLevel().enables(Behavior.SCHEMAS_MATCH_SPELLINGS)) throw e;
+            RequestWarnings.add(
+                    WarningCode.UNPROTECTED, "Compatibility level 6 would refuse " + file + ": " + e.getMessage());
+        }
+    }
+
     FileSchema schema(StoreView view, Coordinate file, Pointer pointer) {
         FileSchema known = compiled.getIfPresent(pointer.sha256());
         if (known != null) return known;
@@ -66,7 +90,8 @@ final class Schemas {
         return compile(file, StoredRelease.decode(found.orElseThrow()).release().text());
     }
 
-    private FileSchema compile(Coordinate file, Bytes text) {
+    /** Fails with {@code INVALID_ARGUMENT} if the text is no valid schema. */
+    public FileSchema compile(Coordinate file, Bytes text) {
         String sha256 = Digests.sha256(text);
         FileSchema known = compiled.getIfPresent(sha256);
         if (known != null) return known;

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Decides which environments and applications exist. Checks no permissions. Thread-safe; blocks. */
@@ -62,8 +63,42 @@ public final class CatalogReader {
                 : true;
     }
 
+    /** Returns the applications of an environment, or the environments for an empty name. */
+    public NameListing listNames(String environment, ReadLevel level) {
+        return complete(
+                environment,
+                environment.isEmpty()
+                        ? names(
+                                FileKeys.all(),
+                                level,
+                                key -> FileKeys.parse(key).file().environment(),
+                                FileKeys::ofEnvironment)
+                        : names(
+                                FileKeys.ofEnvironment(environment),
+                                level,
+                                key -> FileKeys.parse(key).file().application(),
+                                name -> FileKeys.ofApplication(environment, name)));
+    }
+
+    /** Lists the names with one small read each, skipping the keys below each name. */
+    private NameListing names(
+            KeyRange all, ReadLevel level, Function<Bytes, String> name, Function<String, KeyRange> below) {
+        Set<String> names = new TreeSet<>();
+        KeyRange rest = all;
+        ReadLevel pageLevel = level;
+        while (true) {
+            KeyspaceClient.Found first =
+                    store.found(Operation.Range.of(rest).withLimit(1).withView(Operation.View.KEYS_ONLY), pageLevel);
+            if (first.keyValues().isEmpty()) return new NameListing(first.revision(), List.copyOf(names));
+            String found = name.apply(first.keyValues().get(0).key());
+            names.add(found);
+            rest = new KeyRange(below.apply(found).end(), all.end());
+            pageLevel = ReadLevel.atLeast(first.revision());
+        }
+    }
+
     /** Adds created names to those that have had files, and removes deleted names. An empty environment stands for the list of environments. */
-    NameListing complete(String environment, NameListing withFiles) {
+    private NameListing complete(String environment, NameListing withFiles) {
         ReadLevel level = ReadLevel.atLeast(withFiles.revision());
         Bytes folder = CatalogEntry.folder(environment);
         List<KeyValue> entries = store.range(KeyRange.prefix(folder), level);

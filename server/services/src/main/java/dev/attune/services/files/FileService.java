@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -311,10 +310,7 @@ public final class FileService {
     /** Returns the environments that the caller may see. */
     public NameListing environments(Principal caller, ReadLevel level) {
         caller.require(Permission.KNOWN);
-        NameListing withFiles =
-                names(FileKeys.all(), level, key -> FileKeys.parse(key).file().environment(), FileKeys::ofEnvironment);
-        NameListing found = catalog.complete("", withFiles);
-        return found.only(caller.rights()::sees);
+        return catalog.listNames("", level).only(caller.rights()::sees);
     }
 
     /** Returns the applications of an environment that the caller may see. */
@@ -342,29 +338,7 @@ public final class FileService {
     }
 
     private NameListing listApplications(String environment, ReadLevel level) {
-        NameListing withFiles = names(
-                FileKeys.ofEnvironment(environment),
-                level,
-                key -> FileKeys.parse(key).file().application(),
-                application -> FileKeys.ofApplication(environment, application));
-        return catalog.complete(environment, withFiles);
-    }
-
-    /** Lists the names with one small read each, skipping the keys below each name. */
-    private NameListing names(
-            KeyRange all, ReadLevel level, Function<Bytes, String> name, Function<String, KeyRange> below) {
-        Set<String> names = new TreeSet<>();
-        KeyRange rest = all;
-        ReadLevel pageLevel = level;
-        while (true) {
-            KeyspaceClient.Found first =
-                    reads.found(Operation.Range.of(rest).withLimit(1).withView(Operation.View.KEYS_ONLY), pageLevel);
-            if (first.keyValues().isEmpty()) return new NameListing(first.revision(), List.copyOf(names));
-            String found = name.apply(first.keyValues().get(0).key());
-            names.add(found);
-            rest = new KeyRange(below.apply(found).end(), all.end());
-            pageLevel = ReadLevel.atLeast(first.revision());
-        }
+        return catalog.listNames(environment, level);
     }
 
     private Found pointer(Coordinate file, ReadLevel level) {

@@ -9,8 +9,10 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.YamlTags;
+import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.template.TemplateRenderer;
+import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FreeText;
 import dev.attune.services.files.FileView;
@@ -27,8 +29,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Collects the files and tokens that some behaviors would affect. Not thread-safe. */
@@ -47,7 +51,8 @@ final class LevelImpact {
         this.unaffectedTokens = new TreeMap<>(tokens);
     }
 
-    void inspect(Coordinate file, FileView view) {
+    /** @param schema reads the schema of the file, if it has one */
+    void inspect(Coordinate file, FileView view, Supplier<Optional<FileSchema>> schema) {
         if (behaviors.contains(Behavior.OVERLAY_GRANTS)) findWidenedGrants(file);
         Document content;
         try {
@@ -57,12 +62,27 @@ final class LevelImpact {
             return;
         }
         for (Behavior each : behaviors) if (affects(each, content)) add(each, file.toString());
+        if (behaviors.contains(Behavior.SCHEMAS_MATCH_SPELLINGS) && violatesInOtherSpelling(content, schema))
+            add(Behavior.SCHEMAS_MATCH_SPELLINGS, file.toString());
         for (String token : List.copyOf(unaffectedTokens.keySet())) {
             FilePermissions permissions = unaffectedTokens.getOrDefault(token, FilePermissions.NONE);
             if (!permissions.allows(Verb.READ, file) || !Secrets.isMasked(file, content.text(), permissions)) continue;
             add(Behavior.UNREADABLE_SECRETS_FAIL, "token " + token + ", which may not read the secrets of " + file);
             unaffectedTokens.remove(token);
         }
+    }
+
+    private static boolean violatesInOtherSpelling(Document content, Supplier<Optional<FileSchema>> schema) {
+        try {
+            schema.get().ifPresent(each -> each.checkOtherSpellings(content));
+            return false;
+        } catch (AttuneException e) {
+            return true;
+        }
+    }
+
+    private static boolean isPolicyWith(Document content, String word) {
+        return content.file().endsWith(PolicyTexts.SUFFIX) && content.text().contains(word);
     }
 
     private void findWidenedGrants(Coordinate file) {
@@ -99,6 +119,8 @@ final class LevelImpact {
                         content, each -> each.action().stagedByDefault() && !(each.method() instanceof Method.ByClimb));
             case TUNING_CONTINUES -> hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0);
             case FLAG_OFF_FIRST -> hasPolicy(content, each -> each.offValue().isPresent());
+            case PATTERNS_COVER_MORE -> isPolicyWith(content, "RolloutPolicy");
+            case GUARD_TARGETS_CHECKED -> isPolicyWith(content, "guardsFrom") || isPolicyWith(content, "promql");
             // The others depend on requests, not on stored content.
             default -> false;
         };

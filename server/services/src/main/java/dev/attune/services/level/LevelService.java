@@ -4,6 +4,8 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.api.cluster.LevelInfo;
 import dev.attune.api.cluster.LevelPreview;
+import dev.attune.config.release.Lookup;
+import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -14,11 +16,14 @@ import dev.attune.services.auth.TokenService;
 import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.files.FileListing;
 import dev.attune.services.files.FileService;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads, previews and sets the cluster's {@link CompatibilityLevel}. Thread-safe; the methods block. */
 public final class LevelService {
@@ -61,9 +66,23 @@ public final class LevelService {
         return StoredLevel.read(range -> store.range(range, ReadLevel.LINEARIZABLE));
     }
 
+    private Optional<FileSchema> findSchema(Coordinate file) {
+        return new Transactions(store).read(ReadLevel.STALE, view -> {
+            FileSnapshot snapshot = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file);
+            String name = snapshot.settings().schema();
+            if (name.isEmpty()) return Optional.empty();
+            return Lookup.order(file.cluster(), "").stream()
+                    .map(overlay ->
+                            snapshot.readOther(new Coordinate(file.environment(), file.application(), overlay, name)))
+                    .filter(each -> each.current() > 0)
+                    .findFirst()
+                    .map(each -> FileSchema.of(each.parse(each.readRelease(each.current()))));
+        });
+    }
+
     private void inspect(Principal caller, Coordinate file, LevelImpact impact) {
         try {
-            impact.inspect(file, files.read(caller, file, ReadLevel.STALE));
+            impact.inspect(file, files.read(caller, file, ReadLevel.STALE), () -> findSchema(file));
         } catch (AttuneException e) {
             // A file may be deleted meanwhile, or have only canary releases.
             if (e.code() != ErrorCode.NOT_FOUND) throw e;

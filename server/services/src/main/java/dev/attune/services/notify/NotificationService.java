@@ -16,6 +16,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.files.UnknownName;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.notify.channel.Channel;
@@ -143,6 +144,9 @@ public final class NotificationService {
                         "notify.set",
                         environment + "/" + name,
                         channel.type() + " " + channel.destination()));
+        for (String application : channel.applications().isEmpty() ? List.of("") : channel.applications())
+            UnknownName.find(keys, caller.rights(), environment, application)
+                    .ifPresent(unknown -> unknown.warn("A name in channel " + name));
         return new SavedChannelResponse(describe(channel, permitted), update.generatedKey());
     }
 

@@ -11,9 +11,11 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.TunedKey;
+import dev.attune.services.rules.NextFile;
 import dev.attune.services.undo.Direction;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -81,6 +83,16 @@ record Plan(
                 .flatMap(each -> each.resolved().tuning().kept().stream())
                 .map(TunedKey::describe)
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Returns what the files will be for all instances. */
+    List<NextFile> listNextFiles() {
+        return files.stream()
+                .map(PlannedEdit::resolved)
+                .filter(each -> !(each.edit() instanceof FileEdit.OfCanary))
+                .map(each -> new NextFile(
+                        each.snapshot(), Optional.ofNullable(each.content()).map(content -> content::parse)))
+                .toList();
     }
 
     boolean stopsRollout() {

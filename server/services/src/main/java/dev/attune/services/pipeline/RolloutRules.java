@@ -1,17 +1,24 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.Part;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.Layer;
 import dev.attune.config.resolve.ReferenceResolver;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Digests;
 import dev.attune.services.checks.ServedFormat;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileSnapshot;
@@ -37,6 +44,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +58,15 @@ final class RolloutRules {
     private final Secrets secrets;
     private final PolicyFiles policies;
     private final boolean mayReadSecrets;
+    private final Supplier<CompatibilityLevel> level;
 
-    RolloutRules(Secrets secrets, PolicyFiles policies) {
-        this(secrets, policies, false);
+    RolloutRules(Secrets secrets, PolicyFiles policies, Supplier<CompatibilityLevel> level) {
+        this(secrets, policies, level, false);
     }
 
-    private RolloutRules(Secrets secrets, PolicyFiles policies, boolean mayReadSecrets) {
+    private RolloutRules(
+            Secrets secrets, PolicyFiles policies, Supplier<CompatibilityLevel> level, boolean mayReadSecrets) {
+        this.level = level;
         this.secrets = secrets;
         this.policies = policies;
         this.mayReadSecrets = mayReadSecrets;
@@ -62,7 +74,7 @@ final class RolloutRules {
 
     /** Returns rules that compare secrets by their plaintext if the author may read them. */
     RolloutRules forAuthor(ReleaseMetadata metadata) {
-        return new RolloutRules(secrets, policies, metadata.mayReadSecrets());
+        return new RolloutRules(secrets, policies, level, metadata.mayReadSecrets());
     }
 
     /** Returns the rollout policy that applies to a change of a file: the slowest of those that name a changed key. */
@@ -76,6 +88,37 @@ final class RolloutRules {
         List<PolicyFiles.Found> found = policies.findAll(snapshot.view(), file.environment(), application);
         if (found.stream().noneMatch(each -> each.policy() instanceof RolloutPolicy)) return Optional.empty();
         Optional<Document> content = Optional.ofNullable(text).map(bytes -> parse(file, format, bytes));
+        Optional<PolicyRollout> required = findAmong(snapshot, content, found);
+        if (required.isEmpty() && !coversMore()) warnOfUncoveredKey(snapshot, content, found);
+        return required;
+    }
+
+    private boolean coversMore() {
+        return level.get().enables(Behavior.PATTERNS_COVER_MORE);
+    }
+
+    private void warnOfUncoveredKey(FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
+        try {
+            new RolloutRules(secrets, policies, () -> CompatibilityLevel.NEWEST, mayReadSecrets)
+                    .findAmong(snapshot, content, found)
+                    .ifPresent(missed -> RequestWarnings.add(
+                            WarningCode.UNPROTECTED,
+                            "Rollout policy " + missed.policy() + " covers key " + missed.key() + " of "
+                                    + snapshot.file() + " only from compatibility level 6."));
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.TOO_LARGE) throw e;
+            RequestWarnings.add(
+                    WarningCode.NOT_CHECKED,
+                    "The rules of " + snapshot.file() + " were not checked: " + e.getMessage());
+        }
+    }
+
+    private Predicate<String> matcher(RolloutPolicy policy) {
+        return PolicyRollout.matcher(policy.keys(), level.get());
+    }
+
+    private Optional<PolicyRollout> findAmong(
+            FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
         List<PolicyRollout> some = findByValues(snapshot, bind(snapshot, content), found);
         Optional<PolicyRollout> one = findByContent(snapshot, content, found);
         return Stream.concat(some.stream(), one.stream()).max(byMinimumDuration());
@@ -117,8 +160,11 @@ final class RolloutRules {
             if (clusters.contains(Coordinate.DEFAULT_CLUSTER)) clusters.addAll(change.clusters());
             for (String cluster : clusters) {
                 List<Policy> active = selectPolicies(found, application, cluster);
-                Set<String> keys = change.findChangedKeys(application, cluster, key -> active.stream()
-                        .anyMatch(each -> each instanceof RolloutPolicy policy && policy.matches(key)));
+                List<String> patterns = active.stream()
+                        .flatMap(each -> each instanceof RolloutPolicy policy ? policy.keys().stream() : Stream.empty())
+                        .toList();
+                Set<String> keys =
+                        change.findChangedKeys(application, cluster, PolicyRollout.matcher(patterns, level.get()));
                 selectSlowest(active, new TreeSet<>(keys)).ifPresent(required::add);
             }
         }
@@ -197,6 +243,12 @@ final class RolloutRules {
 
     private Map<ProfileKey, String> listValues(Coordinate file, Optional<Document> content, boolean profilesOnly) {
         Map<ProfileKey, String> values = new HashMap<>();
+        content.filter(each -> each.keys() == null && coversMore())
+                .ifPresent(whole -> values.put(
+                        new ProfileKey("", KeyPatterns.WHOLE_FILE),
+                        whole.text().isEmpty()
+                                ? Digests.sha256(whole.bytes())
+                                : secrets.toComparable(file, whole.text(), mayReadSecrets)));
         for (Part part : content.map(Document::documents).orElse(List.of())) {
             if (profilesOnly && part.isForAll()) continue;
             String profiles = String.valueOf(part.profiles());
@@ -216,13 +268,13 @@ final class RolloutRules {
                 .toList();
     }
 
-    private static Optional<PolicyRollout> selectSlowest(List<Policy> all, NavigableSet<String> changed) {
+    private Optional<PolicyRollout> selectSlowest(List<Policy> all, NavigableSet<String> changed) {
         return all.stream()
                 .filter(RolloutPolicy.class::isInstance)
                 .map(RolloutPolicy.class::cast)
                 .flatMap(policy ->
                         changed.stream()
-                                .filter(policy::matches)
+                                .filter(matcher(policy))
                                 .findFirst()
                                 .map(key -> rollout(policy, key, all))
                                 .stream())
@@ -238,18 +290,19 @@ final class RolloutRules {
     }
 
     private static PolicyRollout rollout(RolloutPolicy policy, String key, List<Policy> all) {
-        String guards = all.stream()
+        Optional<String> borrowed = all.stream()
                 .filter(TuningPolicy.class::isInstance)
                 .map(TuningPolicy.class::cast)
                 .filter(each -> each.metadata().name().equals(policy.guardsFrom()))
                 .findFirst()
-                .map(each -> GuardTexts.of(each.guards()))
-                .orElseGet(() -> GuardTexts.of(policy.guards()));
+                .map(each -> GuardTexts.of(each.guards()));
+        String guards = borrowed.orElseGet(() -> GuardTexts.of(policy.guards()));
         return new PolicyRollout(
                 policy.metadata().name(),
                 key,
                 PolicyRollout.strategy(policy, !guards.isEmpty()),
                 guards,
-                policy.restart());
+                policy.restart(),
+                borrowed.isPresent() ? "" : policy.guardsFrom());
     }
 }

@@ -12,6 +12,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
@@ -28,6 +29,7 @@ import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.policies.PolicyRollout;
+import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.undo.LaterRollouts;
 import dev.attune.services.undo.RollbackIntent;
@@ -74,6 +76,7 @@ public final class WritePipeline {
     private final EditValidator validator;
     private final VersionMerger.Parts merging;
     private final ReleaseGate gate;
+    private final RuleChecker rules;
     private final InstanceDelivery delivery;
     private final FileSnapshot.SettingsCache settingsCache = new FileSnapshot.SettingsCache();
 
@@ -95,12 +98,19 @@ public final class WritePipeline {
         this.rolloutIndex = new RolloutIndexCache(store);
         this.validator = new EditValidator(store, checker, rolloutIndex, declared);
         this.merging = new VersionMerger.Parts(checker, validator, new RunningRollouts(store, rolloutIndex));
-        this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit, store::compatibilityLevel);
+        this.gate = new ReleaseGate(
+                new RolloutRules(secrets, policies, store::compatibilityLevel), audit, store::compatibilityLevel);
+        this.rules = new RuleChecker(store, policies, checker.schemas(), audit);
     }
 
     /** Returns the source of the warnings for a caller that commits a write itself. */
     public WriteEffects effects() {
         return effects;
+    }
+
+    /** Returns the checker of what rules cover, which shares the compiled policies and schemas. */
+    public RuleChecker rules() {
+        return rules;
     }
 
     /** Returns the index of past rollouts, for the other services on the same keyspace. */
@@ -485,8 +495,9 @@ public final class WritePipeline {
     private Plan plan(StoreView view, Batch batch, Set<Long> replaced, VersionMerger.Mode mode) {
         store.requireFeatureIf(batch.edits().size() > SMALL_BATCH_FILES, ClusterFeature.LARGE_CHANGES);
         BatchPlanner planner = new BatchPlanner(batch, parser, declared, validator);
-        return new VersionMerger(
-                        merging, planner.plan(view, settingsCache, replaced), planner.pending(), replaced, mode)
-                .merge();
+        Plan plan = planner.plan(view, settingsCache, replaced);
+        if (plan.failures().isEmpty() && !plan.isUrgent() && batch.metadata().kind() != ReleaseKind.TUNING)
+            rules.checkWrite(plan.listNextFiles());
+        return new VersionMerger(merging, plan, planner.pending(), replaced, mode).merge();
     }
 }

@@ -80,6 +80,12 @@ public final class PolicyCache {
         }));
     }
 
+    /** Returns the policies in a valid text that is not released yet. */
+    List<Policy> parse(Coordinate file, String text) {
+        CompatibilityLevel level = reads.compatibilityLevel();
+        return Futures.await(PolicyTexts.compile(text.length(), () -> texts.readStored(file, text, level)));
+    }
+
     private Page compile(Coordinate file, Release release, CompatibilityLevel level) {
         try {
             return new Page(texts.readStored(file, Documents.decode(release.text()), level), release, "");

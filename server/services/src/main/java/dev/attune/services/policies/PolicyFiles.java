@@ -39,6 +39,18 @@ public final class PolicyFiles {
                         environment + "/" + application.map(name -> name + "/").orElse("")));
     }
 
+    /** Returns the policies in a valid text that is not released yet. */
+    public List<Found> parse(Coordinate file, String text) {
+        return policyCache.parse(file, text).stream()
+                .map(each -> new Found(file, each))
+                .toList();
+    }
+
+    /** Returns why this version cannot read a release of a policy file, or an empty string. */
+    public String findProblem(Coordinate file, long release) {
+        return policyCache.page(file, release).problem();
+    }
+
     private List<Found> read(StoreView view, KeyRange sources) {
         List<KeyValue> indexEntries = view.range(sources);
         List<Coordinate> files = new ArrayList<>();

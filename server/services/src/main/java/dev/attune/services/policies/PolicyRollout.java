@@ -1,10 +1,18 @@
 package dev.attune.services.policies;
 
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.config.format.KeyPatterns;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.http.RequestWarnings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.tuning.policy.RolloutPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The rollout that a rollout policy prescribes for a change of its keys.
@@ -13,11 +21,29 @@ import java.util.List;
  * @param key the first changed key that the policy covers
  * @param guards the text of the guards that evaluate the stages; empty for none
  * @param restart whether instances on which a changed key is not live are restarted
+ * @param lostGuards the tuning policy in {@code guardsFrom} if it does not exist; otherwise empty
  */
-public record PolicyRollout(String policy, String key, Strategy.Progressive strategy, String guards, boolean restart) {
+public record PolicyRollout(
+        String policy, String key, Strategy.Progressive strategy, String guards, boolean restart, String lostGuards) {
     private static final long PHASE_MILLIS = 30_000;
     private static final long STAGE_MILLIS = 180_000;
     private static final int BASIS_POINTS = 10_000;
+
+    /** Returns the test for the keys that patterns of a rollout policy cover at a level. */
+    public static Predicate<String> matcher(List<String> patterns, CompatibilityLevel level) {
+        KeyPatterns keys = new KeyPatterns(patterns);
+        return level.enables(Behavior.PATTERNS_COVER_MORE) ? keys::covers : keys::matchesExactly;
+    }
+
+    /** Fails with {@code FAILED_PRECONDITION} if the guards are gone, or warns if the level permits that. */
+    public void requireGuards(CompatibilityLevel level) {
+        if (lostGuards.isEmpty()) return;
+        String problem = "Rollout policy " + policy + " has no guards, because the tuning policy " + lostGuards
+                + " does not exist. Restore it, or change guardsFrom.";
+        if (level.enables(Behavior.GUARD_TARGETS_CHECKED))
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, problem);
+        RequestWarnings.add(WarningCode.UNPROTECTED, problem);
+    }
 
     /** Returns the strategy with the policy's stages. A bake time adds a last stage with all instances. */
     public static Strategy.Progressive strategy(RolloutPolicy policy, boolean judged) {

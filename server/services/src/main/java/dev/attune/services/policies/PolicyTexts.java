@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Parses and indexes policy files, whose names end in {@value #SUFFIX}. Such a file is YAML, and its policies apply to
@@ -39,6 +40,8 @@ public final class PolicyTexts {
     // How much slower compiling is than parsing a file of the same size.
     private static final long COMPILE_WEIGHT = 32;
 
+    private static final Pattern KIND = Pattern.compile("(?m)^\\{?kind: *+[\"']?(Rollout|Tuning)Policy\\b");
+
     private final Steps steps;
 
     /** Creates a reader for nodes with the default metric step. */
@@ -52,6 +55,11 @@ public final class PolicyTexts {
 
     public static boolean isPolicy(Coordinate file) {
         return file.file().endsWith(SUFFIX);
+    }
+
+    /** Returns whether a file has the content of a policy file, but not its suffix. */
+    public static boolean isMisnamed(Coordinate file, String text) {
+        return !isPolicy(file) && text.contains("Policy") && KIND.matcher(text).find();
     }
 
     /**
@@ -111,7 +119,7 @@ public final class PolicyTexts {
     }
 
     /** Returns the index entries below a path, such as {@code ENVIRONMENT/} or {@code ENVIRONMENT/APPLICATION/}. */
-    static KeyRange sourcesBelow(String path) {
+    public static KeyRange sourcesBelow(String path) {
         return KeyRange.prefix(SystemKeys.of(SOURCES + path));
     }
 

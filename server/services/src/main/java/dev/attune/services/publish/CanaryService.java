@@ -25,6 +25,7 @@ public final class CanaryService {
     /** Releases a content to the instances of a rule only. A rule with the same name is replaced. */
     public PublishResult put(Principal caller, Coordinate file, GrayDraft rule, Bytes content, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
+        pipeline.rules().checkAudience(caller, file.environment(), rule.audience());
         return write(
                 caller,
                 new FileEdit.PutCanary(file, options.baseRelease(), rule, content, options.servedType()),
@@ -34,6 +35,7 @@ public final class CanaryService {
     /** Changes which instances a rule selects, and returns the revision. */
     public long setAudience(Principal caller, Coordinate file, GrayDraft rule, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
+        pipeline.rules().checkAudience(caller, file.environment(), rule.audience());
         return write(caller, new FileEdit.SetCanaryAudience(file, rule), options)
                 .revision();
     }

@@ -208,7 +208,8 @@ public final class RolloutOperations {
         return record;
     }
 
-    private static RolloutRequest applyPolicy(RolloutRequest request, Optional<PolicyRollout> found) {
+    private RolloutRequest applyPolicy(RolloutRequest request, Optional<PolicyRollout> found) {
+        found.ifPresent(policy -> policy.requireGuards(reads.compatibilityLevel()));
         if (found.isPresent()) return request.by(found.get());
         if (request.choice() == RolloutRequest.Choice.POLICY_OR_GIVEN) return request;
         throw new AttuneException(

@@ -16,13 +16,16 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.rules.RuleChecker;
 import java.util.Optional;
 
 /** Settings of files (public, owner, tags, schema) and of environments (approvals, freezes, retention) over HTTP. */
 public final class SettingsRoutes implements Routes {
     private final SettingsService settings;
+    private final RuleChecker rules;
 
-    public SettingsRoutes(SettingsService settings) {
+    public SettingsRoutes(SettingsService settings, RuleChecker rules) {
+        this.rules = rules;
         this.settings = settings;
     }
 
@@ -72,6 +75,9 @@ public final class SettingsRoutes implements Routes {
         var address = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file);
         Optional<String> warning = settings.check(request.principal(), address, wanted, FileRequests.force(request));
         long revision = settings.put(request.principal(), environment, application, file, wanted);
+        if (!wanted.schema().isEmpty() || !wanted.environmentKeys().isEmpty())
+            rules.checkSaved(request.principal(), environment, application, rule -> rule.file()
+                    .equals(file));
         return Reply.json(200, SettingsJson.toResponse(wanted))
                 .revision(revision)
                 .warning(warning);
@@ -89,6 +95,7 @@ public final class SettingsRoutes implements Routes {
         EnvironmentSettings current = settings.environment(request.principal(), environment);
         EnvironmentSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body, current));
         long revision = settings.put(request.principal(), environment, wanted);
+        rules.checkSaved(request.principal(), environment, current, wanted);
         return Reply.json(200, SettingsJson.toResponse(wanted)).revision(revision);
     }
 }

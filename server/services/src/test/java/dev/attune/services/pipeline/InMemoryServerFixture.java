@@ -75,7 +75,7 @@ abstract class InMemoryServerFixture {
         new PublishRoutes(files.publisher(), files.reader()).mount(table);
         new FileRoutes(files.reader()).mount(table);
         new CanaryRoutes(files.canaries(), files.reader()).mount(table);
-        new SettingsRoutes(new SettingsService(store, audit)).mount(table);
+        new SettingsRoutes(new SettingsService(store, audit), files.pipeline().rules()).mount(table);
         new ChangeRoutes(new ChangeService(store, files.pipeline(), rollouts.service(), audit, clock)).mount(table);
         new EffectiveRoutes(new SharedSubscriptions(keyspace, workers), files.reader(), new SecretReadLog(store, audit))
                 .mount(table);

@@ -36,9 +36,12 @@ import dev.attune.store.Command;
 import dev.attune.store.StagedTxn;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Releases changes into a {@link DryRunKeyspace}, and so applies every check of a real release. One step runs at a time. */
@@ -59,6 +62,9 @@ final class ApplyDryRun {
     private final List<FileMove> moves = new ArrayList<>();
     private final Set<String> conditions = new LinkedHashSet<>();
     private final List<CodedWarning> emptySecrets = new ArrayList<>();
+
+    // The names of the files whose settings change, by application.
+    private final Map<String, Set<String>> reconfigured = new TreeMap<>();
 
     ApplyDryRun(
             DryRunKeyspace keyspace,
@@ -87,6 +93,9 @@ final class ApplyDryRun {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
         preparer.findObsoleteRollouts(changes.stream().flatMap(List::stream).toList());
         for (List<DesiredFile> each : changes) check(each, source.selectRules(rules, each));
+        if (problems.isEmpty())
+            reconfigured.forEach((application, names) -> pipeline.rules()
+                    .checkSaved(caller, source.environment(), application, rule -> names.contains(rule.file())));
     }
 
     /** Works like {@link #run}, and adds what only a release would otherwise report. */
@@ -135,7 +144,12 @@ final class ApplyDryRun {
         List<PreparedFile> files = new ArrayList<>();
         for (DesiredFile desired : change) {
             try {
-                files.add(preparer.prepareRetained(desired).storeSettings(settings, caller, rules));
+                PreparedFile prepared = preparer.prepareRetained(desired);
+                if (prepared.changesSettings())
+                    reconfigured
+                            .computeIfAbsent(prepared.file().application(), name -> new HashSet<>())
+                            .add(prepared.file().file());
+                files.add(prepared.storeSettings(settings, caller, rules));
             } catch (RuntimeException failure) {
                 report(desired, failure);
             }

@@ -2,6 +2,7 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.e2e.cluster.InProcessCli;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,60 @@ final class CatalogTest extends SharedNodeFixture {
         assertThat(ok("list")).doesNotContain("first");
         assertThat(ok("effective second/basket --cluster east --reveal")).contains("hunter", "host");
         assertThat(exits(1, "put second/basket/b.txt --text b")).contains("approved");
+    }
+
+    @Test
+    void renamedApplication_takesItsRulesAlong() throws Exception {
+        put("moved/pay/a.yaml", "size: 1\n");
+        put(
+                "moved/pay/a.policy",
+                "kind: RolloutPolicy\nmetadata: {name: pay, app: pay}\nspec: {match: {keys: [size]}, stages: [1, 100%], guards: [default]}");
+        ok("tune pin moved/pay size");
+        ok("tune kill-switch set moved/pay");
+        ok("tune kill-switch set moved/billing --for 1h -m shorter");
+        ok("group put payers --grant moved/pay/*:edit");
+        ok("environment settings moved --app-approvals pay=1");
+
+        exits(10, "application rename moved/pay billing");
+        ok(
+                node.as("approver", "publisher"),
+                "change approve moved " + changes("moved", "REVIEW").get(0));
+
+        assertThat(ok("application rename moved/pay billing")).contains("match nothing: grant to group payers.");
+        assertThat(ok("application rules moved/billing"))
+                .contains("approvals 1", "pin size", "kill-switch", "rollout-policy pay (size)")
+                .doesNotContain("nothing");
+        assertThat(ok("tune kill-switch show")).doesNotContain("shorter");
+        assertThat(exits(1, "put moved/billing/b.txt --text b")).contains("approved");
+        assertThat(ok(node.as("auditor", "reader"), "environment rules moved"))
+                .contains("approvals 1")
+                .doesNotContain("payers");
+    }
+
+    @Test
+    void renamedEnvironment_keepsTheStricterRules() {
+        put("lax/a/a.yaml", "a: 1\n");
+        ok("tune kill-switch set lax");
+        ok("environment settings lax --app-approvals b=1 --keep-days 3");
+        ok("environment settings stern --app-approvals b=2 --freeze 2100-01-01..2100-02-01");
+
+        ok("environment rename lax stern");
+
+        assertThat(ok("environment rules stern")).contains("approvals 2", "freeze", "kill-switch");
+        assertThat(ok("environment delete stern --with-files")).contains("match nothing", "kill-switch");
+    }
+
+    @Test
+    void renameAtLevel5_namesTheRulesThatStay() {
+        put("fifth/a/a.yaml", "a: 1\n");
+        ok("tune kill-switch set fifth/a");
+        ok("cluster level 5");
+        try {
+            assertThat(ok("application rename fifth/a b")).contains("match nothing: kill-switch.");
+            assertThat(ok("application rules fifth/b")).doesNotContain("kill-switch");
+        } finally {
+            ok("cluster level " + CompatibilityLevel.NEWEST.number());
+        }
     }
 
     @Test

@@ -70,11 +70,13 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
 
     Stream<Arguments> mistakes() {
         return Stream.of(
-                row("settings-without-file", () -> {
+                row("settings-without-file,unprotected,matches-nothing", () -> {
                     remove(name + "/" + FILE);
                     git.commit("ann", FILE.replace("yaml", "yml"), "size: 500\n");
                 }),
-                row("typo", () -> git.commit("ann", FILE, "pool:\n  size:7\n")),
+                row("typo", () -> git.commit("ann", FILE, "size: 1\npool:\n  size:7\n")),
+                row("matches-nothing", () -> git.commit("ann", FILE, "pool: {size: 500}\n")),
+                row("unprotected", () -> git.commit("ann", FILE.replace("app.", "app-eu."), "size: 500\n")),
                 row("secret-in-plaintext", () -> {
                     ok("set " + name + "/orders/app.yaml password hidden --secret");
                     git.commit("ann", FILE, "size: 1\npassword: other\n");
@@ -114,7 +116,10 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
 
         assertThat(exits(1, job)).contains("warning: ", "--accept-warning " + code);
         assertThat(directory.resolve("comment.md")).content().contains("**Warning:**", "Warning codes: `" + code);
-        assertThat(ok(job + "," + code + " -o json")).contains("\"code\" : \"" + code + "\"");
+        assertThat(ok(job + "," + code + " -o json"))
+                .contains(Stream.of(code.split(",", -1))
+                        .map(each -> "\"code\" : \"" + each + "\"")
+                        .toList());
         assertThat(directory.resolve("comment.md"))
                 .content()
                 .contains("Accepted warning:")

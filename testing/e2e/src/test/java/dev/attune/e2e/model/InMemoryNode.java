@@ -121,7 +121,7 @@ final class InMemoryNode {
         ChangeService changes = new ChangeService(store, files.pipeline(), parts.service(), audit, clock);
         new PublishRoutes(files.publisher(), files.reader()).mount(routes);
         new CanaryRoutes(files.canaries(), files.reader()).mount(routes);
-        new SettingsRoutes(settings).mount(routes);
+        new SettingsRoutes(settings, files.pipeline().rules()).mount(routes);
         SteppedRollouts.mountRoutes(parts, routes);
         new ChangeRoutes(changes).mount(routes);
         new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);

@@ -129,6 +129,10 @@ final class PrometheusIT {
         String wrongLabel = "e=promql:max(error_share{instance=~\"$canary\"}) or vector(0);limit=0.1";
         assertThat(release(cluster, directory, "true", wrongLabel).text())
                 .contains("cannot pass", "has no series of the query");
+        for (String selector : List.of("eror_share{job='a'}", "eror_share {pod=~'$canary'}", "{__name__='eror_share'}"))
+            assertThat(release(cluster, directory, "true", "e=promql:max(" + selector + ") or vector(0);limit=0.1")
+                            .text())
+                    .contains("cannot pass", "has no series of");
     }
 
     private void checkPolicies(ServerCluster cluster, TuneTerminal terminal, Path directory) throws Exception {

@@ -60,6 +60,7 @@ public final class SecretCommands {
                                     "POST",
                                     ApiPath.application(parts[0], parts[1]).resolve("secrets", "rotate")),
                             RotationResponse.class);
+            if (response.body().releases().isEmpty()) context.markNothingFound();
             context.answer(
                     response,
                     done -> done.changes() != null

@@ -21,6 +21,7 @@ public final class PruneCommand extends BaseCommand {
                 .call(
                         ApiRequest.of("POST", ApiPath.environment(environment).resolve("retention")),
                         RetentionResponse.class);
+        if (response.body().removed() == 0) context.markNothingFound();
         context.answer(response, done -> "removed " + done.removed() + " releases");
         return 0;
     }

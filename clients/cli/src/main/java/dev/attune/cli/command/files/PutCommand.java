@@ -12,6 +12,7 @@ import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.OverlayNote;
+import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.command.support.StrategyOption;
 import dev.attune.cli.command.support.SubmitOption;
 import dev.attune.cli.command.tuning.PolicyPreview;
@@ -109,6 +110,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
                 .ifPresent(error -> context.terminal().say("warning: " + error.getMessage()));
         if (release.body().info().release() == 1 && argument.cluster == null) OverlayNote.print(context, file);
         PolicyPreview.print(context, file, text);
+        if (file.file().endsWith(".policy")) RuleReport.printCoverage(context, file);
         if (secret || TextFile.shown(Bytes.wrap(text)).contains(SecretSyntax.MARK))
             ExposedReleaseOffer.print(context, file);
         return ReleaseWarnings.of(context, client, file, release.body());

@@ -16,6 +16,7 @@ import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.NameSuggester;
+import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
@@ -138,6 +139,7 @@ public final class SettingsCommands {
                     change ? client.call(ApiRequest.json("PUT", path.flag("force", force), wanted)) : settings.json();
             if (format != null) context.terminal().say("The format applies from the next release of the file.");
             print(context, shown, () -> SettingsTables.ofFile(CliJson.read(shown, FileSettingsResponse.class)));
+            if (schema != null || !environmentKeys.isEmpty()) RuleReport.printCoverage(context, argument.file());
             return 0;
         }
     }

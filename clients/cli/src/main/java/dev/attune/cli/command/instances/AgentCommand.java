@@ -1,6 +1,7 @@
 package dev.attune.cli.command.instances;
 
 import dev.attune.cli.agent.FileAgent;
+import dev.attune.cli.agent.FilePattern;
 import dev.attune.cli.agent.FileRenderer;
 import dev.attune.cli.agent.FileRules;
 import dev.attune.cli.agent.ManagedDirectory;
@@ -22,6 +23,7 @@ import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.client.config.RejectedUpdate;
 import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.KeyStatus;
@@ -34,7 +36,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -197,6 +201,7 @@ public final class AgentCommand extends BaseCommand {
                         ErrorCode.NOT_FOUND,
                         "The application has no files. Check its name. " + directory + " is unchanged.");
             logIfOffline(config);
+            logUnmatchedNames(config.snapshot().files().keySet());
             ProgramEffect result = agent.install(config.snapshot());
             if (!agent.installedFiles().isEmpty())
                 log("files in " + directory + ": " + String.join(", ", agent.installedFiles()));
@@ -217,6 +222,7 @@ public final class AgentCommand extends BaseCommand {
             try (Config config = subscription.supervise(client, id, agent)) {
                 supervised = config;
                 logIfOffline(config);
+                logUnmatchedNames(config.snapshot().files().keySet());
                 log("managing " + directory + " as instance " + id.id());
                 // The heap that parsing the command line needed goes back to the operating system.
                 System.gc();
@@ -260,6 +266,25 @@ public final class AgentCommand extends BaseCommand {
                 .map(RejectedUpdate::revision)
                 .or(() -> agent.isFailing() ? Optional.of(config.revision()) : Optional.empty());
         if (failedRevision.filter(retries::isDue).isPresent()) config.retry();
+    }
+
+    private void logUnmatchedNames(Set<String> sources) {
+        subscription.describeMissingFiles(sources).forEach(this::log);
+        FilePattern.describeUnmatched("--exclude", excluded, sources).forEach(this::log);
+        List<String> written = Stream.concat(
+                        sources.stream()
+                                .map(each ->
+                                        TemplateRenderer.isTemplate(each) ? TemplateRenderer.outputName(each) : each),
+                        Stream.ofNullable(jsonFile))
+                .toList();
+        List<String> owned = fileOwners.keySet().stream()
+                .filter(each -> preset == null || !preset.fileOwners().containsKey(each))
+                .toList();
+        FilePattern.describeUnmatched("--file-owner", owned, written).forEach(this::log);
+        FilePattern.describeUnmatched("--file-mode", fileModes.keySet(), written)
+                .forEach(this::log);
+        FilePattern.describeUnmatched("--file-reload", fileReloads.keySet(), written)
+                .forEach(this::log);
     }
 
     private void logIfOffline(Config config) {

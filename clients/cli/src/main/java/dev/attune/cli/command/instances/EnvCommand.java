@@ -68,6 +68,7 @@ public final class EnvCommand extends BaseCommand {
         if (sources.masked().isPresent())
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED, sources.masked().get());
+        subscription.describeMissingFiles(snapshot.files().keySet()).forEach(context.terminal()::say);
         sources.warnings().forEach(context.terminal()::say);
         ProcessVariables mapped = ProcessVariables.of(sources, prefix);
         mapped.warnings().forEach(context.terminal()::say);

@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.orEmpty;
 
 import dev.attune.api.instances.ImpactResponse;
 import dev.attune.api.instances.UnusedKeyList;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileArgument;
@@ -106,6 +107,11 @@ public final class InstanceCommands {
         @Override
         public Integer call() {
             var response = context.client().get(path(address, "unused-keys"), UnusedKeyList.class);
+
+            if (response.body().instances() == 0 && !response.body().keys().isEmpty())
+                context.warnings()
+                        .add(WarningCode.NOT_CHECKED.with(
+                                "No running instance reports which keys it reads, so every key is listed."));
             context.answer(response, answer -> {
                 Table table = Table.of("FILE", "OVERLAY", "KEY");
                 for (var each : answer.keys()) table.row(each.file(), each.cluster(), each.key());

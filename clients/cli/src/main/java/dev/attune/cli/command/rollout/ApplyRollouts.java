@@ -27,6 +27,14 @@ public final class ApplyRollouts {
 
     private int exitCode;
 
+    /** Returns the options of a release without stages and votes, which wait for its end. */
+    public static ApplyRollouts immediate() {
+        ApplyRollouts rollouts = new ApplyRollouts();
+        rollouts.options.strategy = RolloutOptions.Strategy.immediate;
+        rollouts.options.wait = true;
+        return rollouts;
+    }
+
     /** Returns the exit code of the last rollout that was awaited; 0 if there was none. */
     public int exitCode() {
         return exitCode;

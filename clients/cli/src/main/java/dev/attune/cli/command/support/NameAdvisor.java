@@ -91,6 +91,9 @@ public final class NameAdvisor implements IExecutionStrategy {
                                             .findSimilar(name)
                                             .map(other -> " (did you mean " + other + "?)")
                                             .orElse(""));
+                else
+                    suggester.findSimilar(name).ifPresent(other -> context.terminal()
+                            .say(String.join("/", name) + " does not exist yet (did you mean " + other + "?)"));
         } catch (AttuneException e) {
             // The write has succeeded, and must not fail because of a note.
         }
@@ -120,13 +123,15 @@ public final class NameAdvisor implements IExecutionStrategy {
             if (option.paramLabel().startsWith("APP[/OVERLAY]/FILE"))
                 for (String value : option.stringValues())
                     addresses.add(parse(first + "/" + value.split("[=:]", 2)[0], option.paramLabel(), command));
-        for (ArgSpec parameter : command.matchedPositionalsSet())
-            if (parameter.paramLabel().startsWith("ENV")
+        for (ArgSpec parameter : command.matchedArgs())
+            if ((parameter.paramLabel().startsWith("ENV")
+                            && !parameter.paramLabel().contains(":"))
                     || parameter.paramLabel().equals("TARGET"))
                 for (String value : parameter.stringValues())
                     addresses.add(parse(value, parameter.paramLabel(), command));
         return addresses.stream()
                 .filter(address -> !address.isEmpty())
+                .distinct()
                 .limit(ADDRESSES_MAX)
                 .toList();
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -194,5 +195,13 @@ public final class SubscriptionOptions {
                 .get(ApiPath.application(environment, application)
                         .resolve("effective")
                         .query("cluster", cluster));
+    }
+
+    /** Returns a warning for each {@code --file} that is not among the received files. */
+    public List<String> describeMissingFiles(Set<String> received) {
+        return files.stream()
+                .filter(each -> !received.contains(each))
+                .map(each -> "warning: --file " + each + " matches no file.")
+                .toList();
     }
 }

@@ -3,16 +3,24 @@ package dev.attune.cli.command.transfer;
 import dev.attune.api.catalog.CatalogInfo;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
+import dev.attune.api.catalog.RuleList;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,6 +48,11 @@ public final class CatalogCommands {
                 "describe",
                 new Put(isApplication, false),
                 "Show an " + kind + ", or set its description and owner.");
+        add(
+                group,
+                "rules",
+                new Rules(isApplication),
+                "List the schemas, policies, approvals and other rules of an " + kind + ", and what each covers.");
         add(
                 group,
                 "rename",
@@ -72,6 +85,24 @@ public final class CatalogCommands {
 
         CatalogName name() {
             return CatalogName.parse(address, isApplication);
+        }
+
+        /** Names the rules of a name that is gone, except those that its successor has too. */
+        void warnOfRemainingRules(List<RuleList.Entry> ofSuccessor) {
+            Set<String> left = new LinkedHashSet<>();
+            RuleReport.read(context, name().path()).forEach(each -> left.add(identify(each)));
+            ofSuccessor.forEach(each -> left.remove(identify(each)));
+            if (!left.isEmpty())
+                context.warnings()
+                        .add(WarningCode.MATCHES_NOTHING.with("These rules stay with " + name()
+                                + ", and match nothing: " + String.join(", ", left) + "."));
+        }
+
+        private String identify(RuleList.Entry rule) {
+            String place = Stream.of(isApplication ? "" : rule.application(), rule.file())
+                    .filter(each -> !each.isEmpty())
+                    .collect(Collectors.joining("/"));
+            return RuleReport.describe(rule) + (place.isEmpty() ? "" : " of " + place);
         }
 
         int report(boolean done, String message) {
@@ -126,6 +157,27 @@ public final class CatalogCommands {
         }
     }
 
+    static final class Rules extends NamedCommand {
+        Rules(boolean isApplication) {
+            super(isApplication);
+        }
+
+        @Override
+        public Integer call() {
+            context.answer(context.client().get(name().path().resolve("rules"), RuleList.class), list -> {
+                Table table = Table.of("APPLICATION", "FILE", "RULE", "COVERS");
+                for (RuleList.Entry each : list.rules())
+                    table.row(
+                            each.application(),
+                            each.file(),
+                            RuleReport.describe(each),
+                            (each.matches() ? "" : "nothing: ") + each.coverage());
+                return context.show(table);
+            });
+            return 0;
+        }
+    }
+
     static final class Rename extends NamedCommand {
         @Parameters(index = "1", paramLabel = "NAME", description = "The new name.")
         String target = "";
@@ -141,10 +193,12 @@ public final class CatalogCommands {
         public Integer call() throws IOException, InterruptedException {
             String prefix = isApplication ? name().environment() + "/" : "";
             CatalogName to = CatalogName.parse(target.startsWith(prefix) ? target : prefix + target, isApplication);
+            boolean done = new CatalogMover(context, name()).rename(to, force);
+            if (done) warnOfRemainingRules(RuleReport.read(context, to.path()));
             return report(
-                    new CatalogMover(context, name()).rename(to, force),
+                    done,
                     "renamed " + name() + " to " + to
-                            + "\nThe history, grants, notification channels, metric settings and tuning state stay with the old name.");
+                            + "\nThe history, grants, metric settings and tuning decisions stay with the old name.");
         }
     }
 
@@ -161,7 +215,9 @@ public final class CatalogCommands {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            return report(new CatalogMover(context, name()).delete(withFiles, force), "deleted " + name());
+            boolean done = new CatalogMover(context, name()).delete(withFiles, force);
+            if (done) warnOfRemainingRules(List.of());
+            return report(done, "deleted " + name());
         }
     }
 

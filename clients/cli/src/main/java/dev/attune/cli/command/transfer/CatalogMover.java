@@ -17,18 +17,22 @@ import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SkippedFile;
+import dev.attune.config.format.Documents;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Renames or deletes an environment or application. Its files go through changes, so approvals, freezes and importers count. */
@@ -38,6 +42,7 @@ final class CatalogMover {
     private final CommandContext context;
     private final ApiClient client;
     private final CatalogName old;
+    private boolean hasNoInstances;
 
     CatalogMover(CommandContext context, CatalogName old) {
         this.context = context;
@@ -91,8 +96,18 @@ final class CatalogMover {
             throw e;
         }
         String message = "Rename " + old + " to " + target;
+        boolean rulesFollow = context.enables(Behavior.RULES_FOLLOW_RENAME);
+        // Before the files, so that no policy starts without its kill switch.
+        if (rulesFollow)
+            client.call(ApiRequest.of(
+                    "POST",
+                    old.path()
+                            .resolve("rules", "copy")
+                            .query("to", isEnvironment ? target.environment() : target.application())));
         if (!execute(source, plan, message)) return false;
-        new ImportedRules(source, copy).store(true);
+        ImportedRules rules = new ImportedRules(source, copy);
+        if (rulesFollow) rules.storeStricter();
+        else rules.store(true);
         if (deletion.isPresent() && !execute(oldSource, deletion.get(), message)) return false;
         remove(old);
         return true;
@@ -113,12 +128,23 @@ final class CatalogMover {
                     target.application().isEmpty() ? file.application() : target.application(),
                     file.cluster(),
                     file.file());
-            files.put(moved, content);
+            files.put(moved, file.file().endsWith(".policy") ? relocatePolicies(content, target) : content);
             DesiredSettings own =
                     Objects.requireNonNull(exported.settings()).get(ImportedEnvironment.settingsKey(file));
             if (own != null) settings.put(ImportedEnvironment.settingsKey(moved), own);
         });
         return new ImportedEnvironment(old.environment(), files, settings, exported.rules());
+    }
+
+    /** A policy's metadata must name its own application and environment. */
+    private byte[] relocatePolicies(byte[] content, CatalogName target) {
+        boolean isEnvironment = old.application().isEmpty();
+        String text = Documents.decode(Bytes.wrap(content));
+        String renamed = text.replaceAll(
+                "(?m)((?:^|[{,])[ \\t]*[\"']?" + (isEnvironment ? "namespace" : "app") + "[\"']? *: *[\"']?)"
+                        + Pattern.quote(isEnvironment ? old.environment() : old.application()) + "(?![\\w.-])",
+                "$1" + (isEnvironment ? target.environment() : target.application()));
+        return renamed.equals(text) ? content : renamed.getBytes(StandardCharsets.UTF_8);
     }
 
     private Map<Coordinate, Long> listReleases() {
@@ -150,6 +176,7 @@ final class CatalogMover {
                         ErrorCode.FAILED_PRECONDITION,
                         each
                                 + " has instances, which would lose their configuration (expected: stop them, or use --force)");
+        hasNoInstances = true;
     }
 
     private SourceClient connect(CatalogName where, String action) {
@@ -183,8 +210,14 @@ final class CatalogMover {
 
     private boolean execute(SourceClient source, ApplyPlan plan, String message)
             throws IOException, InterruptedException {
-        PlanResult result =
-                new ApplyRollouts().createExecutor(context, source, plan).execute(plan, message, true);
+        // Without instances, the stages and guards of a rollout policy have nothing to judge.
+        boolean skipsStages = hasNoInstances
+                && plan.changes().stream()
+                        .anyMatch(step -> !step.rolloutPolicy().isEmpty())
+                && context.enables(Behavior.RULES_FOLLOW_RENAME);
+        PlanResult result = (skipsStages ? ApplyRollouts.immediate() : new ApplyRollouts())
+                .createExecutor(context, source, plan)
+                .execute(plan, message, true);
         PlanText.describe(result, source.environment()).forEach(context.terminal()::say);
         return result.isComplete() && plan.releasing() == 0;
     }

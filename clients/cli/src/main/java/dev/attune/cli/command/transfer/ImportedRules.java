@@ -9,7 +9,11 @@ import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.CliJson;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The environment settings that come with an import. They are stored last, because they may forbid the import's releases. */
 final class ImportedRules {
@@ -43,6 +47,35 @@ final class ImportedRules {
     /** Stores the settings if the environment has none, or if {@code replace} is set. */
     void store(boolean replace) {
         if (differ() && isStored(replace)) client.call(ApiRequest.json("PUT", path, wanted));
+    }
+
+    /** Stores the settings, but keeps the freezes and the higher approvals that the environment has. */
+    void storeStricter() {
+        if (!differ()) return;
+        EnvironmentSettingsResponse own = CliJson.read(present, EnvironmentSettingsResponse.class);
+        EnvironmentSettingsResponse next = CliJson.read(wanted, EnvironmentSettingsResponse.class);
+        Map<String, Integer> ownCounts = Objects.requireNonNullElse(own.applicationApprovals(), Map.of());
+        Map<String, Integer> nextCounts = Objects.requireNonNullElse(next.applicationApprovals(), Map.of());
+        Map<String, Integer> counts = new TreeMap<>(ownCounts);
+        counts.putAll(nextCounts);
+        counts.replaceAll((name, count) -> Math.max(
+                ownCounts.getOrDefault(name, own.approvals()), nextCounts.getOrDefault(name, next.approvals())));
+        client.call(ApiRequest.json(
+                "PUT",
+                path,
+                new EnvironmentSettingsResponse(
+                        Math.max(own.approvals(), next.approvals()),
+                        Stream.concat(own.freezes().stream(), next.freezes().stream())
+                                .distinct()
+                                .toList(),
+                        next.keepReleases(),
+                        next.keepDays(),
+                        next.tuning(),
+                        next.restart(),
+                        next.strategy(),
+                        next.voteSeconds(),
+                        next.emergencyPolicies(),
+                        counts)));
     }
 
     private boolean isStored(boolean replace) {

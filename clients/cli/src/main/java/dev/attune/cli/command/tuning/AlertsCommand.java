@@ -20,6 +20,7 @@ final class AlertsCommand extends BaseCommand {
         String[] parts = which.parts();
         var response =
                 context.client().get(ApiPath.application(parts[0], parts[1]).resolve("alerts"), AlertList.class);
+        if (response.body().alerts().isEmpty()) context.markNothingFound();
         context.answer(response, firing -> {
             Table table = Table.of("ALERT", "LAST REPORTED");
             for (var alert : firing.alerts())

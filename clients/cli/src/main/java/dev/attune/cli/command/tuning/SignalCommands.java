@@ -18,6 +18,7 @@ import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
@@ -314,7 +315,7 @@ public final class SignalCommands {
                 "For ten minutes, rollout metric checks (guards) make no decisions, because the deployment itself could"
                         + " change the metrics. If instances report their service.version, you do not need this command."
             })
-    static final class Deployed extends BaseCommand {
+    static final class Deployed extends BaseCommand implements CreatesNames {
         @Mixin
         MetricsArgument which = new MetricsArgument();
 
@@ -341,7 +342,7 @@ public final class SignalCommands {
                 "Configure scrape targets and metric history. Attune records the history of the metrics that you select, even when nobody queries them.",
                 "Without options, the command prints the settings. An option replaces its own setting, and leaves the others as they are. Below compatibility level 3, it removes them."
             })
-    static final class Settings extends BaseCommand {
+    static final class Settings extends BaseCommand implements CreatesNames {
         @Mixin
         MetricsArgument which = new MetricsArgument();
 

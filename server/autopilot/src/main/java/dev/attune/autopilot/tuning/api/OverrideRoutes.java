@@ -9,7 +9,6 @@ import dev.attune.api.tuning.OverrideInfo;
 import dev.attune.api.tuning.PinList;
 import dev.attune.api.tuning.PinResponse;
 import dev.attune.autopilot.tuning.service.OverrideService;
-import dev.attune.autopilot.tuning.state.ManualOverride;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -17,6 +16,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.policies.ManualOverride;
 import dev.attune.tuning.policy.Action;
 import java.util.Map;
 

@@ -2,7 +2,6 @@ package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.LeaderTerm;
-import dev.attune.autopilot.tuning.state.ManualOverride;
 import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyHealth;
@@ -17,6 +16,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Encoder;
 import dev.attune.services.notify.event.TuningAlert;
+import dev.attune.services.policies.ManualOverride;
 import dev.attune.tuning.guard.Budget;
 import dev.attune.tuning.guard.RefusalReason;
 import java.util.Base64;

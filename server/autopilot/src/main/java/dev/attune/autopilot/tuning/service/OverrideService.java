@@ -4,7 +4,6 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.autopilot.tuning.engine.TuningServices;
-import dev.attune.autopilot.tuning.state.ManualOverride;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
@@ -18,9 +17,11 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.files.ManualValue;
+import dev.attune.services.files.UnknownName;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.PublishResult;
+import dev.attune.services.policies.ManualOverride;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.WriteOptions;
 import java.util.List;
@@ -79,6 +80,7 @@ public final class OverrideService {
         caller.require(file, value.isEmpty() ? new Verb[] {Verb.RELEASE} : new Verb[] {Verb.EDIT, Verb.RELEASE});
         requireKey(key);
         ManualOverride hold = hold(caller, seconds, why);
+        services.pipeline().rules().checkPin(caller, file.environment(), file.application(), key);
         String place = file.environment() + "/" + file.application();
         TransactionBuilder transaction = new TransactionBuilder()
                 .put(TuneKeys.pin(file.environment(), file.application(), key), hold.encode())
@@ -103,6 +105,8 @@ public final class OverrideService {
     public void unpin(Principal caller, String environment, String application, String key) {
         requireAll(caller, environment, application);
         requireKey(key);
+        if (!isStored(TuneKeys.pin(environment, application, key)))
+            services.pipeline().rules().checkPin(caller, environment, application, key);
         TransactionBuilder transaction = new TransactionBuilder()
                 .write(Operation.Delete.of(TuneKeys.pin(environment, application, key)))
                 .write(ManualValue.forget(environment, application, key))
@@ -127,6 +131,7 @@ public final class OverrideService {
                 .write(services.audit()
                         .record(hold.by(), "tune.switch-off", TuneKeys.scopeOfSwitch(key), hold.words()));
         done(transaction);
+        checkScope(caller, environment, application);
         return hold;
     }
 
@@ -134,10 +139,21 @@ public final class OverrideService {
     public void switchOn(Principal caller, String environment, String application) {
         requireAll(caller, environment, application);
         Bytes key = TuneKeys.killSwitch(environment, application);
+        if (!isStored(key)) checkScope(caller, environment, application);
         TransactionBuilder transaction = new TransactionBuilder()
                 .write(Operation.Delete.of(key))
                 .write(services.audit().record(caller.name(), "tune.switch-on", TuneKeys.scopeOfSwitch(key), ""));
         done(transaction);
+    }
+
+    private boolean isStored(Bytes key) {
+        return services.reads().one(key, ReadLevel.LINEARIZABLE).isPresent();
+    }
+
+    private void checkScope(Principal caller, String environment, String application) {
+        if (!environment.isEmpty())
+            UnknownName.find(services.reads(), caller.rights(), environment, application)
+                    .ifPresent(name -> name.warn("The kill switch"));
     }
 
     /** Throws unless the caller has the permission for the whole scope. */

@@ -9,6 +9,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
+import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.policies.PolicySizeLimit;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.policy.Action;
@@ -116,7 +117,7 @@ public record AppPolicies(
         return all.stream()
                 .filter(RolloutPolicy.class::isInstance)
                 .map(RolloutPolicy.class::cast)
-                .filter(each -> each.matches(policy.key()))
+                .filter(each -> PolicyRollout.matcher(each.keys(), view.level()).test(policy.key()))
                 .findFirst();
     }
 

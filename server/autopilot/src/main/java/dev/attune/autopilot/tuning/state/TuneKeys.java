@@ -4,6 +4,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.policies.OverrideKind;
 import java.util.Locale;
 
 /**
@@ -23,8 +24,8 @@ import java.util.Locale;
  * </pre>
  */
 public final class TuneKeys {
-    private static final String SWITCH = "tune/switch";
-    private static final String PIN = "tune/pin/";
+    private static final String SWITCH = OverrideKind.KILL_SWITCH.folder();
+    private static final String PIN = OverrideKind.PIN.folder() + "/";
     private static final String STATE = "tune/state/";
     private static final String DECISION = "tuned/decision/";
     private static final String OUTCOME = "tuned/outcome/";
@@ -60,7 +61,7 @@ public final class TuneKeys {
     }
 
     public static Bytes pause(PolicyId policy) {
-        return SystemKeys.of("tune/pause/" + policy);
+        return SystemKeys.of(OverrideKind.PAUSE.folder() + "/" + policy);
     }
 
     public static Bytes pin(String environment, String application, String key) {

@@ -9,6 +9,7 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.policies.ManualOverride;
 import dev.attune.services.policies.PolicySizeLimit;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.store.ResultMeter;

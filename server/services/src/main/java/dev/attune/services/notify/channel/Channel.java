@@ -8,6 +8,7 @@ import dev.attune.services.secrets.Secrets;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,20 @@ public record Channel(
     public Notification adapt(Notification notification) {
         Notification own = notification.withEnvironment(environment);
         return (consoleUrl == null ? own : own.withLink(consoleUrl)).limitApplications(applications);
+    }
+
+    /** Returns the channel with one more name in its list of applications. */
+    public Channel withApplication(String added) {
+        return new Channel(
+                environment,
+                name,
+                type,
+                destination,
+                encryptedUrl,
+                encryptedKey,
+                events,
+                Stream.concat(applications.stream(), Stream.of(added)).toList(),
+                consoleUrl);
     }
 
     /** Returns the decrypted URL and key. Fails with {@code FAILED_PRECONDITION} when this node lacks the encryption key. */

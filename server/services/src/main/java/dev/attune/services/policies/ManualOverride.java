@@ -1,4 +1,4 @@
-package dev.attune.autopilot.tuning.state;
+package dev.attune.services.policies;
 
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;

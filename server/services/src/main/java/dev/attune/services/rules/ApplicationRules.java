@@ -1,0 +1,233 @@
+package dev.attune.services.rules;
+
+import dev.attune.config.format.KeyPatterns;
+import dev.attune.config.schema.FileSchema;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.KeyPath;
+import dev.attune.model.config.NearestKey;
+import dev.attune.services.checks.Schemas;
+import dev.attune.services.files.UnknownName;
+import dev.attune.services.policies.OverrideKind;
+import dev.attune.services.policies.PolicyFiles;
+import dev.attune.services.policies.PolicyRollout;
+import dev.attune.services.policies.PolicyTexts;
+import dev.attune.tuning.policy.RolloutPolicy;
+import dev.attune.tuning.policy.TuningPolicy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Matches the rules of one application with its files, keys and policies. Not thread-safe. */
+final class ApplicationRules {
+    // A suggestion compares a name with every key.
+    private static final int SUGGESTIONS_MAX = 20;
+
+    private final ApplicationFiles files;
+    private final Schemas schemas;
+    private final List<PolicyFiles.Found> policies;
+    private final Map<Coordinate, String> unreadable;
+    private int suggestions;
+
+    ApplicationRules(ApplicationFiles files, PolicyFiles policies, Schemas schemas) {
+        this.files = files;
+        this.schemas = schemas;
+        this.policies = files.listPolicies(policies);
+        this.unreadable = files.findUnreadable(policies);
+    }
+
+    List<Rule> list(EnvironmentSettings environment, long nowMillis) {
+        List<Rule> rules = new ArrayList<>(listUnreadable());
+        files.settings().forEach((name, settings) -> addSettings(name, settings, rules));
+        for (PolicyFiles.Found each : policies) {
+            if (each.policy() instanceof RolloutPolicy policy) addRolloutPolicy(each.file(), policy, rules);
+            if (each.policy() instanceof TuningPolicy policy)
+                for (String key : policy.keys())
+                    rules.add(create(
+                            Rule.Kind.TUNING_POLICY,
+                            each.file().file(),
+                            policy.metadata().name() + " (" + key + ")",
+                            coverTunedKey(policy, key)));
+        }
+        for (String key : listOverrides(OverrideKind.PIN, nowMillis)) rules.add(describePin(key));
+        for (String name : listOverrides(OverrideKind.PAUSE, nowMillis))
+            rules.add(create(Rule.Kind.PAUSE, "", name, coverPolicy(name)));
+        for (String each : environment.emergencyPolicies()) {
+            String[] names = each.split("/", 2);
+            if (names[0].equals(files.application()))
+                rules.add(create(Rule.Kind.EMERGENCY_POLICY, "", names[1], coverPolicy(names[1])));
+        }
+        return rules;
+    }
+
+    List<Rule> listUnreadable() {
+        return unreadable.entrySet().stream()
+                .map(each -> create(
+                        Rule.Kind.POLICY_FILE,
+                        each.getKey().file(),
+                        "",
+                        Coverage.nothing("this version cannot read it: " + each.getValue())))
+                .toList();
+    }
+
+    Rule describePin(String key) {
+        boolean tuned = policies.stream()
+                .anyMatch(each -> each.policy() instanceof TuningPolicy policy
+                        && policy.keys().contains(key));
+        return create(
+                Rule.Kind.PIN,
+                "",
+                key,
+                tuned ? Coverage.of("1 tuned key") : coverKeys(listConfiguration(), key, key::equals));
+    }
+
+    private List<String> listOverrides(OverrideKind kind, long nowMillis) {
+        return kind.list(files.view(), files.environment(), files.application(), nowMillis).stream()
+                .map(each -> each.part(2))
+                .toList();
+    }
+
+    private Rule create(Rule.Kind kind, String file, String name, Coverage coverage) {
+        return new Rule(kind, files.environment(), files.application(), file, name, coverage);
+    }
+
+    /** Leaves out a rule of a deleted file if another file has taken it over, or its schema is deleted too. */
+    private void addSettings(String name, FileSettings settings, List<Rule> rules) {
+        List<Coordinate> overlays = files.listOverlays(name);
+        boolean deleted = overlays.isEmpty() && files.hasHistory(name);
+        Optional<Coverage> missing = deleted
+                ? Optional.of(new Coverage(Coverage.State.DELETED, "the file is deleted."))
+                : findMissingFile(name);
+        String schema = settings.schema();
+        boolean obsolete = deleted
+                && (files.listOverlays(schema).isEmpty()
+                        || isInUse(other -> other.schema().equals(schema)));
+        if (!schema.isEmpty() && !obsolete)
+            rules.add(create(
+                    Rule.Kind.SCHEMA,
+                    name,
+                    schema,
+                    missing.or(() -> findMissingFile(schema)).orElseGet(() -> coverSchema(overlays, schema))));
+        for (String pattern : settings.environmentKeys())
+            if (!deleted || !isInUse(other -> other.environmentKeys().contains(pattern)))
+                rules.add(create(
+                        Rule.Kind.ENVIRONMENT_KEY,
+                        name,
+                        pattern,
+                        missing.orElseGet(() -> coverKeys(overlays, pattern, matchEnvironmentKey(pattern)))));
+    }
+
+    /** Any pattern keeps a promotion from copying a file without keys. */
+    static Predicate<String> matchEnvironmentKey(String pattern) {
+        KeyPatterns patterns = new KeyPatterns(List.of(pattern));
+        return key -> key.equals(KeyPatterns.WHOLE_FILE) || patterns.matchesAnySpelling(key);
+    }
+
+    private boolean isInUse(Predicate<FileSettings> hasRule) {
+        return files.list().stream()
+                .anyMatch(each -> hasRule.test(files.settings().getOrDefault(each.file(), FileSettings.NONE)));
+    }
+
+    private Optional<Coverage> findMissingFile(String name) {
+        return UnknownName.find(
+                        "file",
+                        name,
+                        files.list().stream().map(Coordinate::file).toList())
+                .map(unknown -> Coverage.nothing(unknown.describe()));
+    }
+
+    private Coverage coverSchema(List<Coordinate> overlays, String schema) {
+        return Coverage.count(files.addImports(overlays).stream().mapToLong(file -> files.locate(schema, file.cluster())
+                        .map(found -> schemas.compile(found, files.read(found).bytes())
+                                .countCheckedKeys(files.read(file)))
+                        .orElse(0)))
+                .orElse(Coverage.nothing("the file has no key that the schema describes."));
+    }
+
+    private void addRolloutPolicy(Coordinate source, RolloutPolicy policy, List<Rule> rules) {
+        String name = policy.metadata().name();
+        CompatibilityLevel level = files.view().store().compatibilityLevel();
+        Set<Coordinate> all = listConfiguration();
+        for (String pattern : policy.keys()) {
+            Coverage coverage = coverKeys(all, pattern, new KeyPatterns(List.of(pattern))::covers);
+            if (!coverage.isEmpty() && !level.enables(Behavior.PATTERNS_COVER_MORE))
+                coverage = count(
+                                all,
+                                PolicyRollout.matcher(List.of(pattern), level)
+                                        .and(key -> !key.equals(KeyPatterns.WHOLE_FILE)))
+                        .orElse(Coverage.nothing("it covers " + coverage.text() + " only from compatibility level 6."));
+            rules.add(create(Rule.Kind.ROLLOUT_POLICY, source.file(), name + " (" + pattern + ")", coverage));
+        }
+        if (!policy.guardsFrom().isEmpty())
+            rules.add(create(
+                    Rule.Kind.GUARDS_FROM, source.file(), policy.guardsFrom(), coverGuards(policy.guardsFrom())));
+    }
+
+    private Coverage coverGuards(String name) {
+        boolean none = policies.stream()
+                .anyMatch(each -> each.policy() instanceof TuningPolicy policy
+                        && policy.metadata().name().equals(name)
+                        && policy.guards().isEmpty());
+        return none ? Coverage.nothing("that tuning policy has no guards.") : coverPolicy(name);
+    }
+
+    /** In a file with a schema, a policy may add its key. */
+    private Coverage coverTunedKey(TuningPolicy policy, String key) {
+        String name = policy.action().file();
+        boolean mayAdd =
+                !files.settings().getOrDefault(name, FileSettings.NONE).schema().isEmpty();
+        return findMissingFile(name)
+                .orElseGet(() ->
+                        mayAdd ? Coverage.of("1 tuned key") : coverKeys(files.listOverlays(name), key, key::equals));
+    }
+
+    private Coverage coverPolicy(String name) {
+        List<String> known = policies.stream()
+                .map(PolicyFiles.Found::policy)
+                .filter(TuningPolicy.class::isInstance)
+                .map(each -> each.metadata().name())
+                .toList();
+        return Coverage.of("1 policy", UnknownName.find("tuning policy", name, known));
+    }
+
+    private Set<Coordinate> listConfiguration() {
+        return files.addImports(files.list().stream()
+                .filter(each -> !PolicyTexts.isPolicy(each) && !each.file().endsWith(FileSchema.SUFFIX))
+                .toList());
+    }
+
+    private Optional<Coverage> count(Collection<Coordinate> among, Predicate<String> matcher) {
+        return Coverage.count(among.stream()
+                .mapToLong(file ->
+                        files.outline(file).keys().stream().filter(matcher).count()));
+    }
+
+    private Coverage coverKeys(Collection<Coordinate> among, String pattern, Predicate<String> matcher) {
+        return count(among, matcher)
+                .orElseGet(() -> Coverage.nothing(new UnknownName("key", pattern, suggest(among, pattern)).describe()));
+    }
+
+    /** Suggests a key, or a parent of keys. */
+    private Optional<String> suggest(Collection<Coordinate> among, String pattern) {
+        if (++suggestions > SUGGESTIONS_MAX) return Optional.empty();
+        String stem = pattern.replaceFirst("\\.?\\*$", "");
+        int depth = KeyPath.names(stem).size();
+        Set<String> known = new LinkedHashSet<>();
+        for (Coordinate file : among)
+            for (String key : files.outline(file).keys()) {
+                List<String> names = KeyPath.names(key);
+                known.add(KeyPath.join(names.subList(0, Math.min(depth, names.size()))));
+                int at = (key + ".").indexOf("." + stem + ".");
+                if (at > 0) return Optional.of(key.substring(0, at + 1) + pattern);
+            }
+        return NearestKey.find(stem, known).map(nearest -> nearest + pattern.substring(stem.length()));
+    }
+}

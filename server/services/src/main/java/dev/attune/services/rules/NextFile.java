@@ -1,0 +1,19 @@
+package dev.attune.services.rules;
+
+import dev.attune.config.format.Document;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.files.FileSnapshot;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A file as a write will leave it.
+ *
+ * @param snapshot has the settings that the write is planned with
+ * @param content empty for a deletion
+ */
+public record NextFile(FileSnapshot snapshot, Optional<Supplier<Document>> content) {
+    Coordinate file() {
+        return snapshot.file();
+    }
+}

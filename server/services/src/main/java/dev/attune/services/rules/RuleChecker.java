@@ -1,0 +1,224 @@
+package dev.attune.services.rules;
+
+import dev.attune.access.FilePermissions;
+import dev.attune.access.Principal;
+import dev.attune.access.Verb;
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.config.schema.FileSchema;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.http.RequestWarnings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.config.Audience;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.checks.Schemas;
+import dev.attune.services.files.CatalogEntry;
+import dev.attune.services.files.CatalogReader;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.UnknownName;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.policies.OverrideKind;
+import dev.attune.services.policies.PolicyFiles;
+import dev.attune.services.policies.PolicyTexts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Finds what the rules of an application cover, and warns when a write or a new rule leaves one without a target. Thread-safe; blocks. */
+public final class RuleChecker {
+    private final KeyspaceClient store;
+    private final PolicyFiles policies;
+    private final Schemas schemas;
+    private final Audit audit;
+
+    public RuleChecker(KeyspaceClient store, PolicyFiles policies, Schemas schemas, Audit audit) {
+        this.store = store;
+        this.policies = policies;
+        this.schemas = schemas;
+        this.audit = audit;
+    }
+
+    /** Returns the rules of an application, except its channels and grants. Returns none unless the caller may read all its files. */
+    public List<Rule> list(StoreView view, FilePermissions caller, String environment, String application) {
+        if (!caller.allowsAll(Verb.READ, environment, application)) return List.of();
+        EnvironmentSettings settings = readSettings(view, environment);
+        Coverage whole = coverName(caller, environment, application);
+        List<Rule> rules = new ArrayList<>();
+        for (Rule each : match(new ApplicationFiles(view, environment, application, Map.of()))
+                .list(settings, audit.millis())) {
+            Coverage coverage =
+                    whole.isEmpty() ? whole : findElsewhere(view, caller, each).orElse(each.coverage());
+            rules.add(new Rule(each.kind(), environment, application, each.file(), each.name(), coverage));
+        }
+        Integer approvals = settings.applicationApprovals().get(application);
+        if (approvals != null)
+            rules.add(new Rule(Rule.Kind.APPROVALS, environment, application, "", approvals.toString(), whole));
+        if (!OverrideKind.KILL_SWITCH
+                .list(view, environment, application, audit.millis())
+                .isEmpty()) rules.add(new Rule(Rule.Kind.KILL_SWITCH, environment, application, "", "", whole));
+        return rules;
+    }
+
+    public static EnvironmentSettings readSettings(StoreView view, String environment) {
+        return view.get(EnvironmentSettings.key(environment))
+                .map(each -> EnvironmentSettings.decode(each.value()))
+                .orElse(EnvironmentSettings.NONE);
+    }
+
+    /** Returns the coverage of a rule for a whole application, or for the environment if the application is empty. */
+    public Coverage coverName(FilePermissions caller, String environment, String application) {
+        Coverage found = Coverage.of(
+                application.isEmpty() ? "the environment" : "the application",
+                UnknownName.find(store, caller, environment, application));
+        boolean deleted = found.isEmpty()
+                && CatalogEntry.decode(store.one(CatalogEntry.key(environment, application), ReadLevel.STALE)
+                                .orElse(null))
+                        .deleted();
+        return deleted ? new Coverage(Coverage.State.DELETED, found.text()) : found;
+    }
+
+    /** An environment key also keeps out a key that only the source of a promotion has. */
+    private Optional<Coverage> findElsewhere(StoreView view, FilePermissions caller, Rule rule) {
+        if (rule.kind() != Rule.Kind.ENVIRONMENT_KEY || rule.coverage().state() != Coverage.State.NOTHING)
+            return Optional.empty();
+        Predicate<String> matcher = ApplicationRules.matchEnvironmentKey(rule.name());
+        for (String other : new CatalogReader(store).listNames("", view.level()).names()) {
+            if (!caller.allows(Verb.READ, other, rule.application(), rule.file())) continue;
+            ApplicationFiles files = new ApplicationFiles(view, other, rule.application(), Map.of());
+            for (Coordinate file : files.listOverlays(rule.file()))
+                if (files.outline(file).keys().stream().anyMatch(matcher))
+                    return Optional.of(Coverage.of("keys in " + other));
+        }
+        return Optional.empty();
+    }
+
+    /** Warns of the rules that the caller has just saved, if they cover nothing. */
+    public void checkSaved(Principal caller, String environment, String application, Predicate<Rule> saved) {
+        runCheck(environment, application, () -> new Transactions(store)
+                .run(view -> list(view, caller.rights(), environment, application)).stream()
+                        .filter(each -> each.coverage().isEmpty() && saved.test(each))
+                        .forEach(Rule::warn));
+    }
+
+    /** Warns of the new rules in the saved settings of an environment, if they cover nothing. */
+    public void checkSaved(
+            Principal caller, String environment, EnvironmentSettings before, EnvironmentSettings after) {
+        after.applicationApprovals().forEach((application, count) -> {
+            if (!count.equals(before.applicationApprovals().get(application)))
+                checkSaved(caller, environment, application, rule -> rule.kind() == Rule.Kind.APPROVALS);
+        });
+        after.emergencyPolicies().stream()
+                .filter(each -> !before.emergencyPolicies().contains(each))
+                .map(each -> each.split("/", 2)[0])
+                .distinct()
+                .forEach(application -> checkSaved(
+                        caller, environment, application, rule -> rule.kind() == Rule.Kind.EMERGENCY_POLICY));
+        for (EnvironmentSettings.Freeze each : after.freezes())
+            if (each.toMillis() <= audit.millis() && !before.freezes().contains(each))
+                new Rule(
+                                Rule.Kind.FREEZE,
+                                environment,
+                                "",
+                                "",
+                                "",
+                                Coverage.nothing("it ended at " + Instant.ofEpochMilli(each.toMillis()) + "."))
+                        .warn();
+    }
+
+    /** Warns if a canary rule selects an application that looks misspelled. One that only reads shared files need not exist. */
+    public void checkAudience(Principal caller, String environment, Audience audience) {
+        for (String application : audience.applications())
+            if (UnknownName.isWellFormed(application))
+                UnknownName.find(store, caller.rights(), environment, application)
+                        .filter(name -> name.meant().isPresent())
+                        .ifPresent(name -> name.warn("The canary rule"));
+    }
+
+    /** Warns if a pin of this key would cover nothing. */
+    public void checkPin(Principal caller, String environment, String application, String key) {
+        if (!caller.rights().allowsAll(Verb.READ, environment, application)) return;
+        runCheck(environment, application, () -> {
+            Rule pin = new Transactions(store)
+                    .run(view -> match(new ApplicationFiles(view, environment, application, Map.of()))
+                            .describePin(key));
+            if (pin.coverage().isEmpty())
+                UnknownName.find(store, caller.rights(), environment, application)
+                        .ifPresentOrElse(name -> name.warn("The rule " + pin.title()), pin::warn);
+        });
+    }
+
+    /** Warns of the rules that a valid write adds without a target or takes the target from, and of keys that escape a rule. */
+    public void checkWrite(List<NextFile> write) {
+        Map<Coordinate, NextFile> next = new LinkedHashMap<>();
+        write.forEach(each -> next.put(each.file(), each));
+        write.stream()
+                .collect(Collectors.groupingBy(each -> each.file().application(), TreeMap::new, Collectors.toList()))
+                .forEach((application, own) ->
+                        runCheck(own.get(0).file().environment(), application, () -> checkApplication(own, next)));
+    }
+
+    private void checkApplication(List<NextFile> own, Map<Coordinate, NextFile> next) {
+        FileSnapshot any = own.get(0).snapshot();
+        String environment = any.file().environment();
+        String application = any.file().application();
+        ApplicationFiles after = new ApplicationFiles(any.view(), environment, application, next);
+        boolean writesRule = own.stream()
+                .anyMatch(each ->
+                        PolicyTexts.isPolicy(each.file()) || each.file().file().endsWith(FileSchema.SUFFIX));
+        if (!writesRule
+                && after.settings().isEmpty()
+                && any.view()
+                        .firstKey(PolicyTexts.sourcesBelow(environment + "/" + application + "/"))
+                        .isEmpty()) return;
+        // The application is being renamed or deleted, which reports its rules together.
+        if (next.size() > 1 && after.list().isEmpty()) return;
+        ApplicationFiles before = new ApplicationFiles(any.view(), environment, application, Map.of());
+        ApplicationRules rules = match(after);
+        rules.listUnreadable().forEach(Rule::warn);
+        own.forEach(each -> new EscapedKeys(before, after, schemas).check(each.file()));
+        // Most writes change only values, and need not read the other files.
+        if (!writesRule
+                && own.stream().allMatch(each -> before.outline(each.file()).equals(after.outline(each.file()))))
+            return;
+        List<Rule> gaps = rules.list(any.environment(), audit.millis()).stream()
+                .filter(each -> each.coverage().isEmpty())
+                .toList();
+        if (gaps.isEmpty()) return;
+        Map<String, Coverage> earlier = new HashMap<>();
+        match(before)
+                .list(any.environment(), audit.millis())
+                .forEach(each -> earlier.put(each.title(), each.coverage()));
+        for (Rule each : gaps) {
+            Coverage old = earlier.get(each.title());
+            // Only checkSaved can tell whether a new environment key is meant for another environment.
+            if (each.kind() == Rule.Kind.ENVIRONMENT_KEY
+                    ? old != null && !old.isEmpty()
+                    : !each.coverage().equals(old)) each.warn();
+        }
+    }
+
+    private ApplicationRules match(ApplicationFiles files) {
+        return new ApplicationRules(files, policies, schemas);
+    }
+
+    /** A warning must not fail a write. An emergency policy may have an invalid application name. */
+    private static void runCheck(String environment, String application, Runnable check) {
+        try {
+            check.run();
+        } catch (AttuneException | IllegalArgumentException e) {
+            RequestWarnings.add(
+                    WarningCode.NOT_CHECKED,
+                    "The rules of " + environment + "/" + application + " were not checked: " + e.getMessage());
+        }
+    }
+}

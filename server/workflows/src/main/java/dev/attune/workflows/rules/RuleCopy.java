@@ -1,0 +1,81 @@
+package dev.attune.workflows.rules;
+
+import dev.attune.config.record.Records;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.notify.channel.Channel;
+import dev.attune.services.notify.delivery.NotificationKeys;
+import dev.attune.services.policies.ManualOverride;
+import dev.attune.services.policies.OverrideKind;
+import dev.attune.services.rules.RuleChecker;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One attempt of {@link RuleService#copy}. Not thread-safe. */
+final class RuleCopy {
+    private final StoreView view;
+    private final String environment;
+    private final String application;
+    private final String target;
+    private final List<Compare> conditions = new ArrayList<>();
+    private final List<Operation> writes = new ArrayList<>();
+
+    RuleCopy(StoreView view, String environment, String application, String target) {
+        this.view = view;
+        this.environment = environment;
+        this.application = application;
+        this.target = target;
+    }
+
+    long commit(long nowMillis, Operation auditRecord) {
+        for (OverrideKind kind : OverrideKind.values())
+            kind.list(view, environment, application, nowMillis).forEach(each -> copyOverride(kind, each));
+        if (!application.isEmpty()) {
+            copyApprovals();
+            view.range(NotificationKeys.channels(environment)).forEach(this::extendChannel);
+        }
+        writes.add(auditRecord);
+        return view.commit(conditions, writes);
+    }
+
+    /** The override that lasts longer wins. */
+    private void copyOverride(OverrideKind kind, OverrideKind.Entry entry) {
+        List<String> path = new ArrayList<>(entry.path());
+        path.set(application.isEmpty() ? 0 : 1, target);
+        long end = entry.override().untilMillis() == 0
+                ? Long.MAX_VALUE
+                : entry.override().untilMillis();
+        Bytes key = kind.key(path);
+        if (view.get(key)
+                .filter(stored -> ManualOverride.decode(stored.value()).holds(end))
+                .isEmpty()) put(key, entry.override().encode());
+    }
+
+    private void copyApprovals() {
+        EnvironmentSettings settings = RuleChecker.readSettings(view, environment);
+        int before = settings.forApplications(List.of(application)).approvals();
+        int after = settings.forApplications(List.of(target)).approvals();
+        if (before > after
+                || (before == after && settings.applicationApprovals().containsKey(application)))
+            put(
+                    EnvironmentSettings.key(environment),
+                    settings.withApprovals(target, before).encode());
+    }
+
+    private void extendChannel(KeyValue stored) {
+        Channel channel = Records.read(stored.value(), Channel.class);
+        List<String> names = channel.applications();
+        if (names.contains(application) && !names.contains(target) && names.size() < Channel.APPLICATIONS_MAX)
+            put(stored.key(), Records.write(channel.withApplication(target)));
+    }
+
+    private void put(Bytes key, Bytes value) {
+        conditions.add(Compare.modRevisionIs(
+                key, view.get(key).map(KeyValue::modRevision).orElse(0L)));
+        writes.add(Operation.Put.of(key, value));
+    }
+}

@@ -17,8 +17,8 @@ groups:
           summary: "{{ $labels.instance }} has no leader: it cannot change anything."
           description: "Start the missing nodes, or mend the network between them."
       - alert: AttuneProblem
-        # A node without a leader has old data, and would blame the others.
-        expr: max by (job, code) (attune_problems and on (job, instance) attune_log_has_leader == 1) > 0
+        # The leader's view counts, because a node that is cut off blames the others.
+        expr: max by (job, code) (attune_problems and on (job, instance) attune_log_leader == 1) > 0
         for: 30s
         labels: {severity: warning}
         annotations:

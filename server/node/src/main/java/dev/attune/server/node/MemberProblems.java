@@ -19,6 +19,7 @@ import dev.attune.services.cluster.MemberHealth;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.problems.FirstSeen;
 import dev.attune.services.problems.OpenProblem;
 import dev.attune.services.problems.ProblemScope;
 import dev.attune.services.problems.ProblemSource;
@@ -41,12 +42,17 @@ import java.util.concurrent.Semaphore;
 final class MemberProblems implements ProblemSource {
     private static final int SERVICE = 40;
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    // Longer than the other members take to notice that a node is back.
+    private static final long LINK_MILLIS = 30_000;
 
     private final NodeCore core;
     private final PeerTransport transport;
     private final ProblemSource local;
+    private final FirstSeen<String> brokenLinks = new FirstSeen<>();
+    private volatile List<String> unreachable = List.of();
 
-    record LocalProblems(List<OpenProblem> problems) {}
+    /** @param unreachable the voters that did not respond to this member in its last round */
+    record LocalProblems(List<OpenProblem> problems, List<String> unreachable) {}
 
     MemberProblems(NodeCore core, PeerTransport transport, ProblemSource local, Clock clock) {
         this.core = core;
@@ -58,7 +64,7 @@ final class MemberProblems implements ProblemSource {
                 SERVICE,
                 (from, message) -> calls.tryAcquire()
                         ? CompletableFuture.supplyAsync(
-                                        () -> Records.write(new LocalProblems(local.find(clock.millis())))
+                                        () -> Records.write(new LocalProblems(local.find(clock.millis()), unreachable))
                                                 .unsafeArray(),
                                         core.threads().background())
                                 .whenComplete((done, failure) -> calls.release())
@@ -89,7 +95,30 @@ final class MemberProblems implements ProblemSource {
         calls.keySet().retainAll(health.keySet());
         calls.forEach((member, call) -> found.addAll(
                 Futures.await(call).map(LocalProblems::problems).orElseGet(() -> List.of(describeGap(member)))));
+        unreachable = status.log().membership().voters().stream()
+                .filter(each -> !health.containsKey(each))
+                .map(MemberId::value)
+                .toList();
+        calls.forEach((member, call) -> {
+            for (String other :
+                    Futures.await(call).map(LocalProblems::unreachable).orElse(List.of()))
+                if (health.containsKey(new MemberId(other)))
+                    checkLink(member, other, nowMillis).ifPresent(found::add);
+        });
+        brokenLinks.endRound();
         return found;
+    }
+
+    private Optional<OpenProblem> checkLink(MemberId from, String to, long nowMillis) {
+        String link = from + " " + to;
+        if (nowMillis - brokenLinks.note(link, nowMillis) < LINK_MILLIS) return Optional.empty();
+        return Optional.of(new OpenProblem(
+                ProblemScope.CLUSTER,
+                Finding.problem(
+                        "link-broken",
+                        link,
+                        from + " cannot reach " + to + ", although both are running.",
+                        "Check the network and the firewall between their peer ports.")));
     }
 
     private CompletableFuture<Optional<LocalProblems>> query(MemberId member) {

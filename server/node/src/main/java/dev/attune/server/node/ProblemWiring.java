@@ -73,6 +73,7 @@ final class ProblemWiring {
                 1,
                 "token-departures",
                 () -> instances.drainDepartures(use -> tokens.recordDeparture(use, clock.millis())));
+        everyNode.every(ROUND_SECONDS, "token-returns", tokens::recordReturns);
         ProblemRecorder recorder = new ProblemRecorder(store);
         leader.every(ROUND_SECONDS, "problem-events", () -> {
             long checkedMillis = monitor.latestMillis();

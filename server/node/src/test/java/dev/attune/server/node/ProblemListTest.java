@@ -107,12 +107,17 @@ final class ProblemListTest {
             assertThat(write("expiry/apps/shared/files/unread.properties", "v=2"))
                     .isEmpty();
         }
-        advance(Duration.ofMinutes(3));
-        awaitList("expiry/");
+        // An agent gives up, and leaves its program with the old files.
+        advance(Duration.ofDays(1));
+        awaitList("expiry/", "problem clients-refused");
+        try (AttuneClient renewed = connect(call("POST", "tokens", "{'name': 'shop', 'role': 'reader'}"))) {
+            renewed.config(InstanceSpec.of("i1", "expiry", "orders"));
+            awaitList("expiry/");
+        }
     }
 
     @Test
-    void revokedToken_isNamedOnlyWhileInstancesUseIt() throws Exception {
+    void revokedToken_isNamedForAnHourIfItsInstancesGiveUp() throws Exception {
         JsonNode token = call("POST", "tokens", "{'name': 'leaked', 'role': 'reader'}");
         try (AttuneClient client = connect(token)) {
             client.config(InstanceSpec.of("i1", "revoked", "orders"));
@@ -120,6 +125,8 @@ final class ProblemListTest {
             awaitList("revoked/", "problem clients-refused");
         }
         advance(Duration.ofMinutes(3));
+        awaitList("revoked/", "problem clients-refused");
+        advance(Duration.ofHours(1));
         awaitList("revoked/");
     }
 
@@ -219,6 +226,16 @@ final class ProblemListTest {
         assertThat(call("GET", "attention", "").get("gaps")).isEmpty();
         write("unset/apps/orders/files/more.properties", "password={secret}");
         assertThat(call("GET", "attention", "").get("gaps").toString()).contains("More files of unset");
+    }
+
+    @Test
+    void rolloutThatPausesItself_isAProblemAtOnce() throws Exception {
+        call(
+                "POST",
+                "envs/undecided/rollouts",
+                "{'strategy': 'progressive', 'stages': [{'count': 1, 'seconds': 0, 'judged': true}], 'seconds': {'verdict': 1},"
+                        + " 'files': [{'application': 'orders', 'file': 'a.yaml', 'text': 'v: 1'}]}");
+        awaitList("undecided/", "problem rollout-paused");
     }
 
     /** Returns the warnings of a write. */

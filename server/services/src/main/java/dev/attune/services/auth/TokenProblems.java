@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -35,6 +36,10 @@ public final class TokenProblems implements ProblemSource {
     private static final long SOON_MILLIS = Duration.ofDays(7).toMillis();
     private static final long SHORT_LIVED_MILLIS = Duration.ofDays(1).toMillis();
     private static final long RETENTION_MILLIS = Duration.ofDays(90).toMillis();
+    // Instances whose token file was replaced are back by then.
+    private static final long RECONNECT_MILLIS = 25_000;
+    // A revocation may be meant to shut the application out.
+    private static final long REVOKED_MILLIS = Duration.ofHours(1).toMillis();
     // A person gives up sooner than a program.
     private static final int ATTEMPTS_MIN = 5;
     private static final String RENEW =
@@ -44,7 +49,8 @@ public final class TokenProblems implements ProblemSource {
     private final RefusedTokens refused;
     private final Supplier<Set<TokenUse>> connected;
 
-    record CutOff(TokenUse use, long timeMillis) {}
+    /** @param awaited whether the application has yet to connect with another token */
+    record CutOff(TokenUse use, long timeMillis, boolean awaited) {}
 
     public TokenProblems(KeyspaceClient store, RefusedTokens refused, Supplier<Set<TokenUse>> connected) {
         this.store = store;
@@ -59,29 +65,56 @@ public final class TokenProblems implements ProblemSource {
                 .filter(token -> token.isOfLogin() || !token.isExpired(nowMillis))
                 .isPresent()) return;
         Operation put = Operation.Put.of(
-                CUT_OFF.start().concat(Bytes.utf8(use.address())), Records.write(new CutOff(use, nowMillis)));
+                CUT_OFF.start().concat(Bytes.utf8(use.address())),
+                Records.write(new CutOff(use, nowMillis, !use.follower())));
         store.run(new Operation.Txn(List.of(), List.of(put), List.of()));
+    }
+
+    /** Notes the applications that have connected to this node with another token. */
+    public void recordReturns() {
+        List<KeyValue> awaited = store.range(CUT_OFF, ReadLevel.STALE).stream()
+                .filter(each -> decode(each).awaited)
+                .toList();
+        if (awaited.isEmpty()) return;
+        Map<String, List<TokenUse>> present = connected.get().stream()
+                .filter(use -> !use.follower())
+                .collect(Collectors.groupingBy(TokenUse::address));
+        for (KeyValue each : awaited) {
+            CutOff cut = decode(each);
+            if (present.getOrDefault(cut.use.address(), List.of()).stream()
+                    .anyMatch(use -> !use.tokenId().equals(cut.use.tokenId())))
+                writeIfUnchanged(
+                        each, Operation.Put.of(each.key(), Records.write(new CutOff(cut.use, cut.timeMillis, false))));
+        }
     }
 
     /** Deletes the stored uses whose retention is over. */
     public void trim(long nowMillis) {
         for (KeyValue each : store.range(CUT_OFF, ReadLevel.STALE))
-            if (nowMillis - Records.read(each.value(), CutOff.class).timeMillis > RETENTION_MILLIS)
-                store.run(new Operation.Txn(
-                        List.of(Compare.modRevisionIs(each.key(), each.modRevision())),
-                        List.of(Operation.Delete.of(each.key())),
-                        List.of()));
+            if (nowMillis - decode(each).timeMillis > RETENTION_MILLIS)
+                writeIfUnchanged(each, Operation.Delete.of(each.key()));
+    }
+
+    private void writeIfUnchanged(KeyValue stored, Operation write) {
+        store.run(new Operation.Txn(
+                List.of(Compare.modRevisionIs(stored.key(), stored.modRevision())), List.of(write), List.of()));
+    }
+
+    private static CutOff decode(KeyValue stored) {
+        return Records.read(stored.value(), CutOff.class);
     }
 
     @Override
     public List<OpenProblem> find(long nowMillis) {
-        List<TokenUse> cutOff = store.range(CUT_OFF, ReadLevel.STALE).stream()
-                .map(each -> Records.read(each.value(), CutOff.class).use)
+        List<CutOff> stored = store.range(CUT_OFF, ReadLevel.STALE).stream()
+                .map(TokenProblems::decode)
                 .toList();
+        List<TokenUse> cutOff = stored.stream().map(CutOff::use).toList();
         refused.watch(cutOff.stream()
                 .collect(Collectors.toMap(TokenUse::tokenId, TokenUse::tokenName, (first, same) -> first)));
         List<OpenProblem> found = new ArrayList<>();
         for (RefusedTokens.Attempts each : refused.listCurrent(nowMillis)) found.addAll(describeRefusals(each, cutOff));
+        for (CutOff each : stored) findAbsent(each, nowMillis).ifPresent(found::add);
         for (TokenUse use : connected.get())
             readToken(use)
                     .filter(token -> token.expiresMillis() - token.createdMillis() > SHORT_LIVED_MILLIS
@@ -98,24 +131,38 @@ public final class TokenProblems implements ProblemSource {
         return found;
     }
 
+    /** An agent exits when it is refused, so the end of the attempts does not show that the application has recovered. */
+    private Optional<OpenProblem> findAbsent(CutOff cut, long nowMillis) {
+        long ageMillis = nowMillis - cut.timeMillis;
+        if (!cut.awaited || ageMillis < RECONNECT_MILLIS) return Optional.empty();
+        long expiredMillis = readToken(cut.use).map(TokenRecord::expiresMillis).orElse(0L);
+        return expiredMillis == 0 && ageMillis > REVOKED_MILLIS
+                ? Optional.empty()
+                : Optional.of(describe(cut.use, expiredMillis));
+    }
+
     private static List<OpenProblem> describeRefusals(RefusedTokens.Attempts attempts, List<TokenUse> cutOff) {
-        String cause = attempts.expiredMillis() == 0
-                ? "their token " + attempts.tokenName() + " was revoked"
-                : "their token " + attempts.tokenName() + " expired at " + format(attempts.expiredMillis());
         List<OpenProblem> named = cutOff.stream()
                 .filter(use -> use.tokenId().equals(attempts.tokenId()))
-                .map(use -> new OpenProblem(
-                        use.scope(),
-                        Finding.problem(
-                                REFUSED,
-                                use.address(),
-                                "Instances of " + use.address() + " are refused and get no updates: " + cause + ".",
-                                RENEW)))
+                .map(use -> describe(use, attempts.expiredMillis()))
                 .toList();
         if (!named.isEmpty() || attempts.count() < ATTEMPTS_MIN) return named;
+        String cause = describeCause(attempts.tokenName(), attempts.expiredMillis());
         return List.of(new OpenProblem(
                 ProblemScope.ADMINISTRATORS,
                 Finding.problem(REFUSED, attempts.tokenId(), "Clients keep being refused: " + cause + ".", RENEW)));
+    }
+
+    private static OpenProblem describe(TokenUse use, long expiredMillis) {
+        String what = "Instances of " + use.address() + " are refused and get no updates: "
+                + describeCause(use.tokenName(), expiredMillis) + ".";
+        return new OpenProblem(use.scope(), Finding.problem(REFUSED, use.address(), what, RENEW));
+    }
+
+    private static String describeCause(String token, long expiredMillis) {
+        return expiredMillis == 0
+                ? "their token " + token + " was revoked"
+                : "their token " + token + " expired at " + format(expiredMillis);
     }
 
     private Optional<TokenRecord> readToken(TokenUse use) {

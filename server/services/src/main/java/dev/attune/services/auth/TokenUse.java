@@ -2,8 +2,12 @@ package dev.attune.services.auth;
 
 import dev.attune.services.problems.ProblemScope;
 
-/** An application whose instance has subscribed with a token. */
-public record TokenUse(String environment, String application, String tokenId, String tokenName) {
+/**
+ * An application whose instance has subscribed with a token.
+ *
+ * @param follower whether the instance only receives updates, as {@code attune watch} does
+ */
+public record TokenUse(String environment, String application, String tokenId, String tokenName, boolean follower) {
     String address() {
         return environment + "/" + application;
     }

@@ -131,7 +131,7 @@ public final class Instances implements InstanceRegistry {
         Live live = register(
                 new InstanceScope(spec.environment(), spec.application()),
                 record,
-                new TokenUse(spec.environment(), spec.application(), caller.tokenId(), caller.name()));
+                new TokenUse(spec.environment(), spec.application(), caller.tokenId(), caller.name(), follower));
         live.publish(Change.JOINED);
         return live;
     }

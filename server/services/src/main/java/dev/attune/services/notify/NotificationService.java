@@ -144,8 +144,10 @@ public final class NotificationService {
                         "notify.set",
                         environment + "/" + name,
                         channel.type() + " " + channel.destination()));
+        // A channel for a whole environment often precedes it.
         for (String application : channel.applications().isEmpty() ? List.of("") : channel.applications())
             UnknownName.find(keys, caller.rights(), environment, application)
+                    .filter(unknown -> !application.isEmpty() || unknown.meant().isPresent())
                     .ifPresent(unknown -> unknown.warn("A name in channel " + name));
         return new SavedChannelResponse(describe(channel, permitted), update.generatedKey());
     }

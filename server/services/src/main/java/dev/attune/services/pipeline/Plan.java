@@ -8,10 +8,12 @@ import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.rules.NextFile;
+import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.undo.Direction;
 import java.util.List;
 import java.util.Map;
@@ -85,8 +87,13 @@ record Plan(
                 .collect(Collectors.joining(" "));
     }
 
-    /** Returns what the files will be for all instances. */
-    List<NextFile> listNextFiles() {
+    /** Warns of what a valid plan does to rules. An urgent write must not wait for that, and nobody reads the warnings of tuning. */
+    void checkRules(RuleChecker rules) {
+        if (failures.isEmpty() && !isUrgent() && batch.metadata().kind() != ReleaseKind.TUNING)
+            rules.checkWrite(listNextFiles());
+    }
+
+    private List<NextFile> listNextFiles() {
         return files.stream()
                 .map(PlannedEdit::resolved)
                 .filter(each -> !(each.edit() instanceof FileEdit.OfCanary))

@@ -12,7 +12,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
-import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
@@ -108,7 +107,6 @@ public final class WritePipeline {
         return effects;
     }
 
-    /** Returns the checker of what rules cover, which shares the compiled policies and schemas. */
     public RuleChecker rules() {
         return rules;
     }
@@ -496,8 +494,7 @@ public final class WritePipeline {
         store.requireFeatureIf(batch.edits().size() > SMALL_BATCH_FILES, ClusterFeature.LARGE_CHANGES);
         BatchPlanner planner = new BatchPlanner(batch, parser, declared, validator);
         Plan plan = planner.plan(view, settingsCache, replaced);
-        if (plan.failures().isEmpty() && !plan.isUrgent() && batch.metadata().kind() != ReleaseKind.TUNING)
-            rules.checkWrite(plan.listNextFiles());
+        plan.checkRules(rules);
         return new VersionMerger(merging, plan, planner.pending(), replaced, mode).merge();
     }
 }

@@ -80,6 +80,10 @@ final class CatalogTest extends SharedNodeFixture {
         ok("tune pin moved/pay size");
         ok("tune kill-switch set moved/pay");
         ok("tune kill-switch set moved/billing --for 1h -m shorter");
+        // No event of this type occurs, so nothing is sent.
+        write("hook.txt", node.cli().endpoints());
+        ok("notify allow " + node.cli().endpoints());
+        ok("notify set moved/chat --type webhook --url-file hook.txt --events problem --apps pay");
         ok("group put payers --grant moved/pay/*:edit");
         ok("environment settings moved --app-approvals pay=1");
 
@@ -90,7 +94,7 @@ final class CatalogTest extends SharedNodeFixture {
 
         assertThat(ok("application rename moved/pay billing")).contains("match nothing: grant to group payers.");
         assertThat(ok("application rules moved/billing"))
-                .contains("approvals 1", "pin size", "kill-switch", "rollout-policy pay (size)")
+                .contains("approvals 1", "pin size", "channel chat", "kill-switch", "rollout-policy pay (size)")
                 .doesNotContain("nothing");
         assertThat(ok("tune kill-switch show")).doesNotContain("shorter");
         assertThat(exits(1, "put moved/billing/b.txt --text b")).contains("approved");

@@ -269,6 +269,8 @@ public final class AgentCommand extends BaseCommand {
     }
 
     private void logUnmatchedNames(Set<String> sources) {
+        // No node may have responded yet.
+        if (sources.isEmpty()) return;
         subscription.describeMissingFiles(sources).forEach(this::log);
         FilePattern.describeUnmatched("--exclude", excluded, sources).forEach(this::log);
         List<String> written = Stream.concat(

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -103,7 +104,12 @@ final class MisspelledNamesTest extends SharedNodeFixture {
 
     private ProcessResult run(String line) throws IOException {
         Files.deleteIfExists(directory.resolve("export.zip"));
-        return node.cli().run("", line.split(" ", -1));
+        return node.cli()
+                .run(
+                        "",
+                        Stream.of(line.split(" ", -1))
+                                .map(word -> word.replace("TEMPORARY", directory.toString()))
+                                .toArray(String[]::new));
     }
 
     /** Returns the command line of a row. The name at this offset loses its third letter. */

@@ -1,2 +1,0 @@
-workers: 5
-batch: 1

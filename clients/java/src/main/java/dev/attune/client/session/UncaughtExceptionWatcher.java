@@ -2,6 +2,7 @@ package dev.attune.client.session;
 
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notes the threads that end with an exception, because the JVM shuts down in the same way whether its last thread returns or throws. The
@@ -18,8 +19,7 @@ final class UncaughtExceptionWatcher {
 
     /** Installs the handlers, unless that was done before. */
     synchronized void install() {
-        // The handlers stay for good, so they must not keep a web application's class loader from being unloaded.
-        if (!ClassLoader.getSystemClassLoader().equals(getClass().getClassLoader())) return;
+        if (!lastsAsLongAsTheProcess(getClass().getClassLoader())) return;
         Thread thread = Thread.currentThread();
         if (!watchesMain && thread.getName().equals("main")) {
             watchesMain = true;
@@ -37,6 +37,13 @@ final class UncaughtExceptionWatcher {
             lastFailureNanos = System.nanoTime();
             fallback.uncaughtException(failed, cause);
         });
+    }
+
+    /** The handlers stay for good, so they must not keep a web application's class loader from being unloaded. */
+    private static boolean lastsAsLongAsTheProcess(@Nullable ClassLoader loader) {
+        return loader == null
+                || loader.equals(ClassLoader.getSystemClassLoader())
+                || loader.getClass().getName().startsWith("org.springframework.boot.loader.");
     }
 
     /** Prints what the JVM prints without a handler. */

@@ -75,8 +75,14 @@ public record Scope(
 
     /** Warns of unknown groups. A grant often precedes its files, so its name is reported only if it resembles another. */
     void checkNames(KeyspaceClient store, Principal caller) {
+        checkNames(store, caller, grants, groups);
+    }
+
+    /** Skips patterns, and the names into which a trust rule inserts a claim. */
+    static void checkNames(KeyspaceClient store, Principal caller, List<Grant> grants, List<String> groups) {
         for (String group : groups)
-            if (store.one(groupKey(group), ReadLevel.LINEARIZABLE).isEmpty())
+            if (UnknownName.isWellFormed(group)
+                    && store.one(groupKey(group), ReadLevel.LINEARIZABLE).isEmpty())
                 UnknownName.find(
                                 "group",
                                 group,

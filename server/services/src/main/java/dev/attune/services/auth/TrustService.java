@@ -70,7 +70,7 @@ public final class TrustService {
         caller.require(Permission.ADMIN);
         rule.requireValid();
         store.requireFeature(ClusterFeature.WORKLOAD_IDENTITY);
-        new Scope(rule.grants(), rule.groups()).checkNames(store, caller);
+        Scope.checkNames(store, caller, rule.grants(), rule.groups());
         // A rule can be narrowed while its issuer is down.
         TrustRule.IssuerKeys known =
                 Futures.await(read(ReadLevel.LINEARIZABLE)).keys().get(rule.issuer());

@@ -64,6 +64,24 @@ class SourcesTest {
     }
 
     @Test
+    void profileDocumentOfAnImport_isCheckedAndApplied(TestServer server) throws Exception {
+        String shared = "size: 1\n---\nspring.config.activate.on-profile: blue\nsize: ";
+        server.put("test", "common", "application.yaml", shared + 2);
+        Started.rest(server)
+                .call("PUT", "/api/v1/envs/test/apps/common/files/application.yaml/settings", "{\"public\": true}");
+        server.put("test", "importer", "application.yaml", "attune.import: common/application.yaml\n");
+
+        try (ConfigurableApplicationContext context =
+                app(server, "importer", MaskedSecretTest.Shop.class, "spring.profiles.active=blue")) {
+            server.put("test", "common", "application.yaml", shared + 3);
+
+            Started.until(() -> context.getBean(MaskedSecretTest.Shop.class).size == 3);
+            assertThat(server.assertRefused("test", "common", "application.yaml", shared + "many"))
+                    .contains("size");
+        }
+    }
+
+    @Test
     void releaseWithOtherDocuments_isReadAsAStartWouldReadIt(TestServer server) throws Exception {
         server.put("test", "documents", "application.yaml", "a: 1\n");
         try (ConfigurableApplicationContext context =

@@ -1,15 +1,20 @@
 package dev.attune.client.config;
 
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FileLayer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration before and after an update. */
 public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
+    private static final Pattern PROFILE_CONDITION = Pattern.compile("(?i)on[-_]?(profile|cloud)|profiles");
+
     /** Returns the keys that were added, removed or changed, in order. */
     public Set<String> changedKeys() {
         return different(before.keys(), after.keys());
@@ -25,9 +30,25 @@ public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
                     || now == null
                     || old.release() != now.release()
                     || !old.sha256().equals(now.sha256())
-                    || !Objects.equals(old.keys(), now.keys())) changed.add(name);
+                    || !Objects.equals(old.keys(), now.keys())
+                    || hasChangedProfiles(old, now)) changed.add(name);
         }
         return changed;
+    }
+
+    /** The keys of a file leave out the documents for Spring profiles, so a change of those shows only in the content of an import. */
+    private static boolean hasChangedProfiles(FileContent old, FileContent now) {
+        return !listImportsWithProfiles(old).equals(listImportsWithProfiles(now));
+    }
+
+    private static List<FileLayer> listImportsWithProfiles(FileContent file) {
+        // Without its zero bytes, UTF-16 has the same ASCII words as UTF-8.
+        return file.layers().stream()
+                .skip(1)
+                .filter(each -> PROFILE_CONDITION
+                        .matcher(each.text().toUtf8().replace("\0", ""))
+                        .find())
+                .toList();
     }
 
     /** Returns the value of a key before the update. */

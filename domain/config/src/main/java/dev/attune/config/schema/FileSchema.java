@@ -164,9 +164,9 @@ public final class FileSchema {
         return new SpellingAligner(source, document.limits()).align(document);
     }
 
-    /** Returns the paths of the values that the schema names and would refuse, in a file that need not be complete. */
-    public List<String> findRefusedValues(Document document) {
-        return findViolations(List.of(align(document))).values().stream()
+    /** Returns the paths of the values that the schema names and would refuse, in a file and its imports, which need not be complete. */
+    public List<String> findRefusedValues(List<Document> layers) {
+        return findViolations(layers.stream().map(this::align).toList()).values().stream()
                 .filter(each ->
                         each.getInstanceNode() != null && each.getInstanceNode().isValueNode())
                 .filter(each -> each.getEvaluationPath().toString().contains("/properties/"))

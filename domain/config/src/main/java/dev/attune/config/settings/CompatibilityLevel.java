@@ -120,7 +120,7 @@ public record CompatibilityLevel(int number) {
                 "An author cannot approve a change that has many authors, or the promotion of a value that is over 50 releases old."),
         PATTERNS_COVER_MORE(
                 6,
-                "A rollout policy also covers the keys below its patterns and their other spellings, and * covers files without keys."),
+                "A rollout policy also covers the keys below its patterns, their other spellings, and new shared files and shared profiles. The pattern * covers files without keys."),
         SCHEMAS_MATCH_SPELLINGS(
                 6, "A schema also checks dotted keys, and other spellings such as maxSize for max-size."),
         GUARD_TARGETS_CHECKED(

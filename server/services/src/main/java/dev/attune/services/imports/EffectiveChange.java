@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -37,6 +38,8 @@ public final class EffectiveChange {
 
     private final Set<FileName> loadedNames = new HashSet<>();
     private final Map<Coordinate, Layer> current = new HashMap<>();
+    private final Map<Coordinate, Layer> pendingImports = new HashMap<>();
+    private boolean loadsChangedFile;
 
     /** @param next empty if the file is deleted */
     public EffectiveChange(UnaryOperator<String> toComparable, FileSnapshot changed, Optional<Layer> next) {
@@ -46,13 +49,30 @@ public final class EffectiveChange {
         this.next = next;
     }
 
-    /** Reads the files of an application, and all files that they import before or after the change. */
-    public void load(String application) {
+    /**
+     * Reads the files of an application, and all files that they import before or after the change.
+     *
+     * @param pending returns the overlays of a file that the same write releases, which a new import means
+     */
+    public void load(String application, Function<FileName, List<Layer>> pending) {
         List<FileName> own = graph.files(application).keySet().stream()
                 .map(EffectiveChange::nameOf)
                 .toList();
         ImportGraph.follow(own, loadedNames, this::loadOverlays);
-        ImportGraph.follow(next.map(Layer::imports).orElse(List.of()), loadedNames, this::loadOverlays);
+        loadsChangedFile = loadedNames.contains(nameOf(changed.file()));
+        ImportGraph.follow(next.map(Layer::imports).orElse(List.of()), loadedNames, name -> {
+            List<FileName> imports = new ArrayList<>(loadOverlays(name));
+            for (Layer each : pending.apply(name)) {
+                pendingImports.put(each.file(), meter.count(each));
+                imports.addAll(each.imports());
+            }
+            return imports;
+        });
+    }
+
+    /** Returns whether the loaded application has or imports the changed file before the change. */
+    public boolean loadsChangedFile() {
+        return loadsChangedFile;
     }
 
     /** Returns what the overlays import. */
@@ -71,12 +91,15 @@ public final class EffectiveChange {
 
     /** Returns the overlays that the loaded files are in. */
     public Set<String> clusters() {
-        return current.keySet().stream().map(Coordinate::cluster).collect(Collectors.toSet());
+        return Stream.concat(current.keySet().stream(), pendingImports.keySet().stream())
+                .map(Coordinate::cluster)
+                .collect(Collectors.toSet());
     }
 
     /** Returns those of the wanted keys whose values change for the instances of a loaded application in one overlay. */
     public Set<String> findChangedKeys(String application, String cluster, Predicate<String> wanted) {
         Map<Coordinate, Layer> future = new HashMap<>(current);
+        future.putAll(pendingImports);
         future.compute(changed.file(), (file, old) -> next.orElse(null));
         Set<Value> before = resolve(current, application, cluster, wanted);
         Set<Value> after = resolve(future, application, cluster, wanted);

@@ -10,6 +10,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
+import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.rules.NextFile;
@@ -98,8 +99,14 @@ record Plan(
                 .map(PlannedEdit::resolved)
                 .filter(each -> !(each.edit() instanceof FileEdit.OfCanary))
                 .map(each -> new NextFile(
-                        each.snapshot(), Optional.ofNullable(each.content()).map(content -> content::parse)))
+                        each.snapshot(),
+                        Optional.ofNullable(each.content()).map(content -> content::parse),
+                        mayImport(each.bytes())))
                 .toList();
+    }
+
+    private static boolean mayImport(@Nullable Bytes content) {
+        return content != null && TextFile.shown(content).contains("import");
     }
 
     boolean stopsRollout() {

@@ -68,7 +68,7 @@ public final class ReleaseGate {
             if (file.direction() == Direction.UNDO) checkSecretRollback(plan.batch(), file.resolved());
             for (Plan.Exposure each : file.exposures()) {
                 try {
-                    check(plan.batch(), file.resolved(), each);
+                    check(plan, file.resolved(), each);
                 } catch (AttuneException e) {
                     throw plan.batch().describe(file.snapshot().file(), Plan.Exposure.explain(each.context(), e));
                 }
@@ -119,12 +119,13 @@ public final class ReleaseGate {
         requireNoApprovals(batch, edit);
     }
 
-    private void check(Batch batch, ResolvedEdit edit, Plan.Exposure exposure) {
+    private void check(Plan plan, ResolvedEdit edit, Plan.Exposure exposure) {
+        Batch batch = plan.batch();
         FileSnapshot snapshot = edit.snapshot();
         requireOpenEnvironment(batch, edit);
         if (!batch.clearance().hasStrategy()) {
             rules.forAuthor(batch.metadata())
-                    .find(snapshot, exposure.format(), exposure.content())
+                    .find(plan, snapshot, exposure.format(), exposure.content())
                     .ifPresent(policy -> {
                         throw new AttuneException(
                                 ErrorCode.FAILED_PRECONDITION,
@@ -230,6 +231,7 @@ public final class ReleaseGate {
                     .flatMap(each ->
                             rules
                                     .find(
+                                            plan,
                                             each.snapshot(),
                                             each.snapshot().format(),
                                             each.resolved().bytes())

@@ -9,6 +9,7 @@ import dev.attune.config.format.Part;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
 import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.config.settings.CompatibilityLevel;
@@ -78,7 +79,7 @@ final class RolloutRules {
     }
 
     /** Returns the rollout policy that applies to a change of a file: the slowest of those that name a changed key. */
-    Optional<PolicyRollout> find(FileSnapshot snapshot, Format format, @Nullable Bytes text) {
+    Optional<PolicyRollout> find(Plan plan, FileSnapshot snapshot, Format format, @Nullable Bytes text) {
         Coordinate file = snapshot.file();
         // A policy file has no keys, and must stay deletable when the policies are too large to load.
         if (PolicyTexts.isPolicy(file)) return Optional.empty();
@@ -88,8 +89,8 @@ final class RolloutRules {
         List<PolicyFiles.Found> found = policies.findAll(snapshot.view(), file.environment(), application);
         if (found.stream().noneMatch(each -> each.policy() instanceof RolloutPolicy)) return Optional.empty();
         Optional<Document> content = Optional.ofNullable(text).map(bytes -> parse(file, format, bytes));
-        Optional<PolicyRollout> required = findAmong(snapshot, content, found);
-        if (required.isEmpty() && !coversMore()) warnOfUncoveredKey(snapshot, content, found);
+        Optional<PolicyRollout> required = findAmong(plan, snapshot, content, found);
+        if (required.isEmpty() && !coversMore()) warnOfUncoveredKey(plan, snapshot, content, found);
         return required;
     }
 
@@ -97,10 +98,11 @@ final class RolloutRules {
         return level.get().enables(Behavior.PATTERNS_COVER_MORE);
     }
 
-    private void warnOfUncoveredKey(FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
+    private void warnOfUncoveredKey(
+            Plan plan, FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
         try {
             new RolloutRules(secrets, policies, () -> CompatibilityLevel.NEWEST, mayReadSecrets)
-                    .findAmong(snapshot, content, found)
+                    .findAmong(plan, snapshot, content, found)
                     .ifPresent(missed -> RequestWarnings.add(
                             WarningCode.UNPROTECTED,
                             "Rollout policy " + missed.policy() + " covers key " + missed.key() + " of "
@@ -118,8 +120,8 @@ final class RolloutRules {
     }
 
     private Optional<PolicyRollout> findAmong(
-            FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
-        List<PolicyRollout> some = findByValues(snapshot, bind(snapshot, content), found);
+            Plan plan, FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
+        List<PolicyRollout> some = findByValues(plan, snapshot, content, found);
         Optional<PolicyRollout> one = findByContent(snapshot, content, found);
         return Stream.concat(some.stream(), one.stream()).max(byMinimumDuration());
     }
@@ -134,6 +136,21 @@ final class RolloutRules {
                 () -> ReferenceBinder.layer(snapshot.file(), next, bindIfResolvable(snapshot, next))));
     }
 
+    private static List<Layer> bindPending(Plan plan, FileName name) {
+        List<Layer> layers = new ArrayList<>();
+        for (Plan.PlannedEdit each : plan.files()) {
+            Coordinate file = each.snapshot().file();
+            if (file.application().equals(name.application())
+                    && file.file().equals(name.file())
+                    && !(each.resolved().edit() instanceof FileEdit.OfCanary))
+                each.resolved()
+                        .newContent()
+                        .ifPresent(
+                                content -> layers.add(ReferenceBinder.layer(file, content.parse(), each.bindings())));
+        }
+        return layers;
+    }
+
     private static ReferenceResolver.Bindings bindIfResolvable(FileSnapshot snapshot, Document content) {
         try {
             return ReferenceBinder.bind(snapshot, content, PendingFiles.NONE).bindings();
@@ -144,7 +161,8 @@ final class RolloutRules {
 
     /** Compares the values that instances get, one application at a time. */
     private List<PolicyRollout> findByValues(
-            FileSnapshot snapshot, Optional<Layer> next, List<PolicyFiles.Found> found) {
+            Plan plan, FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
+        Optional<Layer> next = bind(snapshot, content);
         List<PolicyRollout> required = new ArrayList<>();
 
         List<String> applications = found.stream()
@@ -155,7 +173,13 @@ final class RolloutRules {
         for (String application : applications) {
             EffectiveChange change = new EffectiveChange(
                     value -> secrets.toComparable(snapshot.file(), value, mayReadSecrets), snapshot, next);
-            change.load(application);
+            change.load(application, name -> coversMore() ? bindPending(plan, name) : List.of());
+            boolean imported = change.loadsChangedFile()
+                    && !application.equals(snapshot.file().application());
+            // A layer has no keys for profiles.
+            Set<String> profileKeys = imported && coversMore()
+                    ? compare(snapshot.file(), readCurrent(snapshot), content, true)
+                    : Set.of();
             Set<String> clusters = new TreeSet<>(Set.of(snapshot.file().cluster()));
             if (clusters.contains(Coordinate.DEFAULT_CLUSTER)) clusters.addAll(change.clusters());
             for (String cluster : clusters) {
@@ -163,9 +187,9 @@ final class RolloutRules {
                 List<String> patterns = active.stream()
                         .flatMap(each -> each instanceof RolloutPolicy policy ? policy.keys().stream() : Stream.empty())
                         .toList();
-                Set<String> keys =
-                        change.findChangedKeys(application, cluster, PolicyRollout.matcher(patterns, level.get()));
-                selectSlowest(active, new TreeSet<>(keys)).ifPresent(required::add);
+                NavigableSet<String> keys = new TreeSet<>(profileKeys);
+                keys.addAll(change.findChangedKeys(application, cluster, PolicyRollout.matcher(patterns, level.get())));
+                selectSlowest(active, keys).ifPresent(required::add);
             }
         }
         return required;

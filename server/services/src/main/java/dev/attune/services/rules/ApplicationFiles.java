@@ -14,6 +14,7 @@ import dev.attune.config.resolve.Layer;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.keyspace.StoreView;
@@ -25,10 +26,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,6 +50,7 @@ final class ApplicationFiles {
     private final Map<String, FileSettings> settings = new TreeMap<>();
     private final Map<String, Set<Coordinate>> listings = new HashMap<>();
     private final Map<Coordinate, Outline> outlines = new HashMap<>();
+    private final Map<Coordinate, List<FileName>> imports = new HashMap<>();
     private final DerivedMemoryLimit memory = NodeLimits.parsing().limit("Matching the rules with the keys", 16);
 
     /** The keys of all profiles, and the imports. */
@@ -112,8 +116,12 @@ final class ApplicationFiles {
 
     /** Returns the file of this name that the instances of an overlay get. */
     Optional<Coordinate> locate(String name, String overlay) {
+        return locate(application, name, overlay);
+    }
+
+    Optional<Coordinate> locate(String owner, String name, String overlay) {
         return Lookup.order(overlay, "").stream()
-                .map(each -> new Coordinate(environment, application, each, name))
+                .map(each -> new Coordinate(environment, owner, each, name))
                 .filter(this::exists)
                 .findFirst();
     }
@@ -132,6 +140,59 @@ final class ApplicationFiles {
                 for (Coordinate each : listFilesOf(name.application()))
                     if (each.file().equals(name.file()) && all.add(each)) open.add(each);
         return all;
+    }
+
+    /** Returns a file and what it imports in its overlay, in order of precedence; nothing if it does not exist. */
+    List<Coordinate> listLayers(Coordinate file) {
+        if (!exists(file)) return List.of();
+        List<Coordinate> layers = new ArrayList<>(List.of(file));
+        ImportGraph.follow(listImports(file), new HashSet<>(), name -> {
+            Optional<Coordinate> found = locate(name.application(), name.file(), file.cluster());
+            found.ifPresent(layers::add);
+            return found.map(this::listImports).orElse(List.of());
+        });
+        return layers;
+    }
+
+    List<Document> readLayers(Coordinate file) {
+        DerivedMemoryLimit limit = NodeLimits.parsing().limit("Matching the rules with the keys", 16);
+        List<Document> layers = new ArrayList<>();
+        for (Coordinate each : listLayers(file)) {
+            Document content = read(each);
+            if (!layers.isEmpty())
+                content.documents()
+                        .forEach(part ->
+                                limit.count((long) KEY_BYTES * part.keys().size()));
+            layers.add(content);
+        }
+        return layers;
+    }
+
+    private List<FileName> listImports(Coordinate file) {
+        return imports.computeIfAbsent(
+                file,
+                absent -> mayImport(file)
+                        ? Imports.of(
+                                file.application(),
+                                Objects.requireNonNullElse(read(file).keys(), Map.of()))
+                        : List.of());
+    }
+
+    private boolean mayImport(Coordinate file) {
+        NextFile written = next.get(file);
+        if (written != null) return written.mayImport();
+        return graph.readRelease(file, findRelease(file))
+                .filter(each -> TextFile.shown(each.release().text()).contains("import"))
+                .isPresent();
+    }
+
+    /** Returns the settings of a file of any application. */
+    FileSettings readSettings(Coordinate file) {
+        NextFile written = next.get(file);
+        if (written != null) return written.snapshot().settings();
+        return view.get(FileSettings.key(environment, file.application(), file.file()))
+                .map(each -> FileSettings.decode(each.value()))
+                .orElse(FileSettings.NONE);
     }
 
     /** Parses a file that {@link #exists}. */

@@ -122,7 +122,22 @@ final class ApplicationRules {
                         Rule.Kind.ENVIRONMENT_KEY,
                         name,
                         pattern,
-                        missing.orElseGet(() -> coverKeys(overlays, pattern, matchEnvironmentKey(pattern)))));
+                        missing.orElseGet(() -> coverEnvironmentKey(overlays, pattern))));
+    }
+
+    /** For an imported key, the rule only keeps an override out. The imported file needs the rule too. */
+    private Coverage coverEnvironmentKey(List<Coordinate> overlays, String pattern) {
+        Predicate<String> matcher = matchEnvironmentKey(pattern);
+        Optional<Coverage> own = count(overlays, matcher);
+        if (own.isPresent()) return own.get();
+        Set<Coordinate> all = files.addImports(overlays);
+        for (Coordinate file : all) {
+            KeyPatterns theirs = new KeyPatterns(files.readSettings(file).environmentKeys());
+            if (files.outline(file).keys().stream().filter(matcher).anyMatch(key -> !theirs.matchesAnySpelling(key)))
+                return Coverage.nothing("the key comes from " + file.application() + "/" + file.file()
+                        + ". Make it an environment key there too.");
+        }
+        return coverKeys(all, pattern, matcher);
     }
 
     /** Any pattern keeps a promotion from copying a file without keys. */

@@ -1,5 +1,6 @@
 package dev.attune.services.rules;
 
+import com.google.common.collect.Maps;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.KeyPatterns;
@@ -11,8 +12,12 @@ import dev.attune.services.checks.Schemas;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Warns of a key that enters a file without the rule that another file has for it, as in a new profile file or after a rename. */
 record EscapedKeys(ApplicationFiles before, ApplicationFiles after, Schemas schemas) {
@@ -21,40 +26,68 @@ record EscapedKeys(ApplicationFiles before, ApplicationFiles after, Schemas sche
     private static final Pattern AFTER_STEM = Pattern.compile("[-.][^/]*$");
 
     void check(Coordinate file) {
-        if (!after.exists(file) || Format.isFixed(file.file())) return;
-        FileSettings own = after.settings().getOrDefault(file.file(), FileSettings.NONE);
+        if (!isChecked(file)) return;
+        findRefusedValues(file)
+                .forEach((other, path) -> RequestWarnings.add(
+                        WarningCode.UNPROTECTED,
+                        file + " has no schema, and that of " + other + " would refuse its value of " + path + "."));
+        listRelated(file).forEach((other, settings) -> checkEnvironmentKeys(file, other, settings));
+    }
+
+    boolean isChecked(Coordinate file) {
+        return after.exists(file) && !Format.isFixed(file.file());
+    }
+
+    /** Returns the path of a new or newly imported value, by the name of each other file whose schema would refuse it. */
+    Map<String, String> findRefusedValues(Coordinate file) {
+        if (!settingsOf(file).schema().isEmpty()) return Map.of();
+        Map<String, String> refused = new TreeMap<>();
         Set<String> seen = new HashSet<>(Set.of(""));
-        after.settings().forEach((other, settings) -> {
-            if (other.equals(file.file())
-                    || (after.settings().size() > UNRELATED_MAX && !stem(other).equals(stem(file.file())))) return;
-            if (own.schema().isEmpty() && seen.add(settings.schema()))
-                after.locate(settings.schema(), file.cluster()).ifPresent(schema -> checkSchema(file, other, schema));
-            checkEnvironmentKeys(file, own, other, settings);
+        listRelated(file).forEach((other, settings) -> {
+            if (seen.add(settings.schema()))
+                findRefusedValue(file, file.application(), settings.schema())
+                        .ifPresent(path -> refused.put(other, path));
         });
+        return refused;
+    }
+
+    /** @param owner the application that has the schema */
+    Optional<String> findRefusedValue(Coordinate file, String owner, String schemaFile) {
+        return after.locate(owner, schemaFile, file.cluster()).flatMap(source -> {
+            FileSchema schema = schemas.compile(source, after.read(source).bytes());
+            List<String> refused = new ArrayList<>(schema.findRefusedValues(after.readLayers(file)));
+            if (!refused.isEmpty()) refused.removeAll(schema.findRefusedValues(before.readLayers(file)));
+            return refused.stream().findFirst();
+        });
+    }
+
+    Stream<String> listNewKeys(Coordinate file) {
+        return after.outline(file).keys().stream()
+                .filter(key -> !before.outline(file).keys().contains(key));
+    }
+
+    private FileSettings settingsOf(Coordinate file) {
+        return after.settings().getOrDefault(file.file(), FileSettings.NONE);
+    }
+
+    private Map<String, FileSettings> listRelated(Coordinate file) {
+        boolean few = after.settings().size() <= UNRELATED_MAX;
+        return Maps.filterKeys(
+                after.settings(),
+                other -> !other.equals(file.file()) && (few || stem(other).equals(stem(file.file()))));
     }
 
     private static String stem(String file) {
         return AFTER_STEM.matcher(file).replaceFirst("");
     }
 
-    private void checkSchema(Coordinate file, String other, Coordinate source) {
-        FileSchema schema = schemas.compile(source, after.read(source).bytes());
-        List<String> refused = new ArrayList<>(schema.findRefusedValues(after.read(file)));
-        if (!refused.isEmpty() && before.exists(file)) refused.removeAll(schema.findRefusedValues(before.read(file)));
-        if (!refused.isEmpty())
-            RequestWarnings.add(
-                    WarningCode.UNPROTECTED,
-                    file + " has no schema, and that of " + other + " would refuse its value of " + refused.get(0)
-                            + ".");
-    }
-
     /** The pattern {@code *} says something about its file, and nothing about a key. */
-    private void checkEnvironmentKeys(Coordinate file, FileSettings own, String other, FileSettings settings) {
+    void checkEnvironmentKeys(Coordinate file, String other, FileSettings settings) {
         KeyPatterns theirs = new KeyPatterns(settings.environmentKeys().stream()
                 .filter(each -> !each.equals("*"))
                 .toList());
         if (theirs.patterns().isEmpty()) return;
-        KeyPatterns mine = new KeyPatterns(own.environmentKeys());
+        KeyPatterns mine = new KeyPatterns(settingsOf(file).environmentKeys());
         after.outline(file).keys().stream()
                 .filter(key -> theirs.matchesAnySpelling(key)
                         && !mine.matchesAnySpelling(key)

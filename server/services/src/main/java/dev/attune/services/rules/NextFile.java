@@ -11,8 +11,9 @@ import java.util.function.Supplier;
  *
  * @param snapshot has the settings that the write is planned with
  * @param content empty for a deletion
+ * @param mayImport false if the text shows, without parsing, that it imports nothing
  */
-public record NextFile(FileSnapshot snapshot, Optional<Supplier<Document>> content) {
+public record NextFile(FileSnapshot snapshot, Optional<Supplier<Document>> content, boolean mayImport) {
     Coordinate file() {
         return snapshot.file();
     }

@@ -159,19 +159,28 @@ public final class RuleChecker {
 
     /** Warns of the rules that a valid write adds without a target or takes the target from, and of keys that escape a rule. */
     public void checkWrite(List<NextFile> write) {
+        if (write.isEmpty()) return;
         Map<Coordinate, NextFile> next = new LinkedHashMap<>();
         write.forEach(each -> next.put(each.file(), each));
+        String environment = write.get(0).file().environment();
+        SharedRules shared = new SharedRules(write.get(0).snapshot().view(), environment, next, policies, schemas);
         write.stream()
                 .collect(Collectors.groupingBy(each -> each.file().application(), TreeMap::new, Collectors.toList()))
                 .forEach((application, own) ->
-                        runCheck(own.get(0).file().environment(), application, () -> checkApplication(own, next)));
+                        runCheck(environment, application, () -> checkApplication(own, next, shared)));
+        write.stream()
+                .filter(each ->
+                        each.snapshot().settings().shared() && each.content().isPresent())
+                .findFirst()
+                .ifPresent(each -> runSharedCheck(each.file(), shared::checkImporters));
     }
 
-    private void checkApplication(List<NextFile> own, Map<Coordinate, NextFile> next) {
+    private void checkApplication(List<NextFile> own, Map<Coordinate, NextFile> next, SharedRules shared) {
         FileSnapshot any = own.get(0).snapshot();
         String environment = any.file().environment();
         String application = any.file().application();
         ApplicationFiles after = new ApplicationFiles(any.view(), environment, application, next);
+        runSharedCheck(any.file(), () -> shared.checkOverrides(own, after));
         boolean writesRule = own.stream()
                 .anyMatch(each ->
                         PolicyTexts.isPolicy(each.file()) || each.file().file().endsWith(FileSchema.SUFFIX));
@@ -209,6 +218,16 @@ public final class RuleChecker {
 
     private ApplicationRules match(ApplicationFiles files) {
         return new ApplicationRules(files, policies, schemas);
+    }
+
+    /** Omits the cause of a failure, which may quote a file that the writer may not read. */
+    private static void runSharedCheck(Coordinate file, Runnable check) {
+        try {
+            check.run();
+        } catch (AttuneException | IllegalArgumentException e) {
+            RequestWarnings.add(
+                    WarningCode.NOT_CHECKED, file + " was not compared with the rules of other applications.");
+        }
     }
 
     /** A warning must not fail a write. An emergency policy may have an invalid application name. */

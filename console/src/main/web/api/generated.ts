@@ -2485,6 +2485,8 @@ export interface components {
              * @description The time until the next round.
              */
             everySeconds?: number;
+            /** @description The path of the first invalid file. */
+            file?: string;
         };
         SourceStopRequest: {
             /** Format: int64 */

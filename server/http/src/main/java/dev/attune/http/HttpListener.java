@@ -192,6 +192,7 @@ public final class HttpListener implements AutoCloseable {
         // learn why its token is refused.
         if (raw.headers().contains("Sec-WebSocket-Key")
                 && table.webSocketAt(String.valueOf(raw.path())).isPresent()) {
+            if (principal.role().isPresent()) table.reportMissingUpgrade();
             refuse(raw, upgradeRequired());
             return;
         }

@@ -113,7 +113,8 @@ public final class LiveStreams {
         byToken.values().forEach(all -> close(all, each -> isOver(each, nowMillis)));
     }
 
-    private boolean isOver(Principal caller, long nowMillis) {
+    /** Returns whether the caller's token has expired, or its permissions were revoked after it authenticated. */
+    public boolean isOver(Principal caller, long nowMillis) {
         if (caller.expiresMillis() > 0 && caller.expiresMillis() <= nowMillis) return true;
         if (revocations.isEmpty()) return false;
         if (wasRevoked(token(caller.tokenId()), caller) || wasRevoked(token(parent(caller.tokenId())), caller))

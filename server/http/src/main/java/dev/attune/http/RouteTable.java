@@ -29,6 +29,7 @@ public final class RouteTable {
     private @Nullable Supplier<AttuneException> refusal;
     private CorsPolicy cors = CorsPolicy.NONE;
     private boolean cleansPaths;
+    private Runnable missingUpgrade = () -> {};
 
     /** Adds a route; two with the same operation id, or the same method and path, are a bug. */
     public RouteTable add(Route route) {
@@ -48,6 +49,16 @@ public final class RouteTable {
         if (webSockets.putIfAbsent(route.path(), route) != null)
             throw new IllegalArgumentException("webSocket: " + route.path() + " twice");
         return this;
+    }
+
+    /** Sets the action for each authenticated WebSocket handshake that lacks its {@code Upgrade} header. It must not block. */
+    public RouteTable onMissingUpgrade(Runnable action) {
+        missingUpgrade = action;
+        return this;
+    }
+
+    void reportMissingUpgrade() {
+        missingUpgrade.run();
     }
 
     /** Adds a streaming protocol, which is selected by the content type of a request. */

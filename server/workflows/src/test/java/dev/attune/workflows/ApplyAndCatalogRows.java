@@ -86,7 +86,7 @@ final class ApplyAndCatalogRows {
         matrix.row(
                 "ApplyService.recordStatus/3",
                 Set.of(Verb.EDIT),
-                by -> apply.recordStatus(by, source, new SourceStatusRequest("ok", 1L)));
+                by -> apply.recordStatus(by, source, new SourceStatusRequest("ok", 1L, null)));
         RuleService rules = new RuleService(reads, files.pipeline().rules(), audit);
         matrix.row("RuleService.list/3", Set.of(Verb.READ), by -> rules.list(by, "prod", "orders"));
         matrix.row(

@@ -109,6 +109,18 @@ final class DiagnosisTest {
     }
 
     @Test
+    void nodeThatReachesNoMajority_saysThatItMayBeCutOff() {
+        JsonNode members = json("[{'id': 'n1'}, {'id': 'n2'}, {'id': 'n3', " + WELL + "}]");
+
+        List<Finding> found = diagnose(members, json("[]"), Instant.EPOCH);
+
+        assertThat(found).extracting(Finding::code).containsExactly("no-leader", "member-silent", "member-silent");
+        assertThat(found).allSatisfy(each -> assertThat(each.toString())
+                .contains("n3 may be cut off")
+                .doesNotContain("nothing can be changed", "--restore", "Start it"));
+    }
+
+    @Test
     void onlyTheFirstToken_isAdvisedAgainstBeforeItExpires() {
         JsonNode members = json("[{'id': 'n1', 'leader': true, " + WELL + "}]");
         String first = "{'role': 'admin', 'created': '2030-01-01T00:00:00Z', 'expires': '2030-01-02T00:00:00Z'}";

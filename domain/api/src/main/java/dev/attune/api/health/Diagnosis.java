@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds problems in the members and tokens that the API reports. */
@@ -98,17 +99,33 @@ public final class Diagnosis {
             problem(
                     "no-leader",
                     "",
-                    "There is no leader, so nothing can be changed. " + up + " of " + voters.size()
-                            + " voters respond.",
-                    "First save this node's data: attune cluster snapshot save FILE --stale. Then start the missing nodes, or"
-                            + " repair the network between them. If most disks are lost, start a new cluster from that"
-                            + " backup: attune server --restore FILE");
+                    "As seen from " + nameAnswering() + ", there is no leader, and " + up + " of " + voters.size()
+                            + " voters respond." + (mayBeCutOff() ? " " + describeCutOff() : ""),
+                    "First save this node's data: attune cluster snapshot save FILE --stale. Then run the doctor on another node"
+                            + " with --endpoints. If that has a leader, repair the network. Otherwise start the missing nodes.");
         else if (voters.size() < 3)
             advice(
                     "few-voters",
                     "",
                     "The loss of one node stops this cluster.",
                     "Run three: attune server --id NEW --join HOST:PORT, then attune cluster make-voter NEW");
+    }
+
+    /** A minority cannot tell whether the other voters are down, or work without it. */
+    private boolean mayBeCutOff() {
+        long voters = members.stream().filter(each -> !isLearner(each)).count();
+        return !hasLeader()
+                && 2 * answering.stream().filter(each -> !isLearner(each)).count() <= voters;
+    }
+
+    private String describeCutOff() {
+        return nameAnswering() + " may be cut off while the other nodes work.";
+    }
+
+    private String nameAnswering() {
+        return answering.isEmpty()
+                ? "this node"
+                : answering.stream().map(each -> each.info().id()).collect(Collectors.joining(", "));
     }
 
     private boolean hasLeader() {
@@ -130,12 +147,14 @@ public final class Diagnosis {
                     "member-silent",
                     id,
                     id + " does not answer at " + orEmpty(member.info().peerAddress()) + ".",
-                    "Start it, or look at its log and the network."
-                            // Replacing a member needs a majority.
-                            + (hasLeader() && !isReplica(member)
-                                    ? " If the machine is gone, run on a new one: attune server --id NEW --join HOST:PORT"
-                                            + " --token-file FILE --replace " + id
-                                    : ""));
+                    mayBeCutOff()
+                            ? describeCutOff() + " Check the network, and whether " + id + " is running."
+                            : "Start it, or look at its log and the network."
+                                    // Replacing a member needs a majority.
+                                    + (hasLeader() && !isReplica(member)
+                                            ? " If the machine is gone, run on a new one: attune server --id NEW --join HOST:PORT"
+                                                    + " --token-file FILE --replace " + id
+                                            : ""));
             return;
         }
         String notReady = orEmpty(member.upkeep().notReady());

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /** The compatibility API for Apollo's config service and meta service. */
 public final class Apollo implements ForeignProtocol {
     /** Shorter than the 90 seconds that clients wait, and than the usual timeouts of proxies: 50 in HAProxy and 60 in nginx. */
-    private static final Duration HOLD = Duration.ofSeconds(45);
+    static final Duration HOLD = Duration.ofSeconds(45);
 
     /** After an error, a client waits up to two minutes before it polls again. */
     private static final Duration INSTANCE_EXPIRY = Duration.ofSeconds(200);

@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -76,6 +77,11 @@ final class ApolloHttpTest {
                 body,
                 "Authorization",
                 "admin");
+    }
+
+    @Test
+    void hold_isShorterThanTheUsualTimeoutOfHaproxy() {
+        assertThat(Apollo.HOLD).isPositive().isLessThan(Duration.ofSeconds(50));
     }
 
     @Test

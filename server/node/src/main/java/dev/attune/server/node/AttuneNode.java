@@ -387,7 +387,7 @@ public final class AttuneNode implements AutoCloseable {
                 ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader(), clock);
         SessionServices.Fleet fleet = new SessionServices.Fleet(
                 instances,
-                instanceWiring.detectCrashes(voters, clock),
+                instanceWiring.detectCrashes(voters, problems::areHandshakesFailing, clock),
                 autopilot.metricSink(),
                 new StartFailureService(new KeyspaceClient(core.keyspace()), clock)::report);
         SessionServices sessions = new SessionServices(
@@ -404,7 +404,11 @@ public final class AttuneNode implements AutoCloseable {
                 table,
                 core,
                 sessions,
-                new SessionRoutes.Gate(access.limiter()::admit, restoredClients, core::findClientRefusal));
+                new SessionRoutes.Gate(
+                        access.limiter()::admit,
+                        restoredClients,
+                        core::findClientRefusal,
+                        caller -> streams.isOver(caller, clock.millis())));
         manual.mount(table);
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
         SettingsService settings = new SettingsService(new KeyspaceClient(core.keyspace()), audit);

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,7 +107,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     }
 
     /** Starts to watch for crashes among the subscriptions that register with the result. */
-    Voters detectCrashes(Voters next, Clock clock) {
+    Voters detectCrashes(Voters next, BooleanSupplier handshakesFailing, Clock clock) {
         LostConnections lost = new LostConnections(clock);
         transport.serve(
                 LOSS_SERVICE,
@@ -120,6 +121,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
                 request -> listOthers().keySet().stream()
                         .map(node -> call(node, LOSS_SERVICE, request))
                         .toList(),
+                handshakesFailing,
                 clock);
         // Every node runs this task, not only the leader.
         new LeaderTasks(core.threads(), () -> !stopped)

@@ -8,6 +8,7 @@ import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.OverdueRestarts;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.notify.delivery.FailingChannels;
+import dev.attune.services.problems.MissingUpgrades;
 import dev.attune.services.problems.ProblemMonitor;
 import dev.attune.services.problems.ProblemRecorder;
 import dev.attune.services.problems.ProblemRoutes;
@@ -29,6 +30,7 @@ final class ProblemWiring {
     private final TokenProblems tokens;
     private final ProblemSources shared = new ProblemSources();
     private final ProblemSources local = new ProblemSources();
+    private final MissingUpgrades upgrades = new MissingUpgrades();
     private final ProblemMonitor monitor;
 
     ProblemWiring(NodeCore core, PeerTransport transport, Instances instances, RefusedTokens refused, Clock clock) {
@@ -39,6 +41,7 @@ final class ProblemWiring {
         tokens = new TokenProblems(store, refused, instances::listTokenUses);
         local.add("tasks", core.threads().failures());
         local.add("tokens", tokens);
+        local.add("handshakes", upgrades);
         local.add("restarts", new OverdueRestarts(instances));
         shared.add("channels", new FailingChannels(store));
         MemberProblems members = new MemberProblems(core, transport, local, clock);
@@ -64,9 +67,16 @@ final class ProblemWiring {
         return monitor;
     }
 
+    /** Returns whether a proxy keeps clients from connecting to this or another node. */
+    boolean areHandshakesFailing() {
+        return monitor.latest().stream()
+                .anyMatch(each -> each.problem().finding().code().equals(MissingUpgrades.CODE));
+    }
+
     /** Mounts the routes and starts the rounds. */
     void mount(RouteTable table, LeaderTasks leader) {
         new ProblemRoutes(new ProblemService(store, monitor)).mount(table);
+        table.onMissingUpgrade(() -> upgrades.record(clock.millis()));
         LeaderTasks everyNode = new LeaderTasks(core.threads(), () -> true);
         everyNode.every(ROUND_SECONDS, "problem-search", monitor::refresh);
         everyNode.every(

@@ -505,6 +505,7 @@ final class ServerSession implements ClientFrame.Handler {
         SessionInstance one = present.remove(id);
         if (one == null) return;
         throttle.cancel(one);
+        if (gate.accessEnded().test(principal)) one.noteCutOff();
         one.leave();
     }
 

@@ -83,6 +83,10 @@ final class SessionInstance {
         voter.findSeat().ifPresent(Voters.Seat::departed);
     }
 
+    void noteCutOff() {
+        voter.findSeat().ifPresent(Voters.Seat::cutOff);
+    }
+
     void noteExit() {
         voter.findSeat().ifPresent(Voters.Seat::exiting);
     }

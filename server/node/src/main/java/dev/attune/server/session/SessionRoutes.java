@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +40,14 @@ public final class SessionRoutes implements Routes {
      * @param rateLimit counts one call for a token id, or throws {@code OVERLOADED}
      * @param restored null for a node that does not track restores
      * @param refusal why the node accepts no sessions; empty while it does
+     * @param accessEnded whether the node closes the sessions of a caller because of its token
      */
     public record Gate(
-            Consumer<String> rateLimit, @Nullable RestoredClusterClients restored, Supplier<Optional<String>> refusal) {
-        private static final Gate OPEN = new Gate(tokenId -> {}, null, Optional::empty);
+            Consumer<String> rateLimit,
+            @Nullable RestoredClusterClients restored,
+            Supplier<Optional<String>> refusal,
+            Predicate<Principal> accessEnded) {
+        private static final Gate OPEN = new Gate(tokenId -> {}, null, Optional::empty, caller -> false);
     }
 
     public SessionRoutes(SessionServices services, Gate gate) {

@@ -11,12 +11,17 @@ import dev.attune.consensus.MemberId;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.session.SessionProtocol;
+import dev.attune.ports.CrashableLink;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.problems.TaskFailures;
 import dev.attune.tuning.signal.Steps;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProblemListTest {
     private final AtomicLong aheadMillis = new AtomicLong();
     private final List<String> received = new CopyOnWriteArrayList<>();
+    private final HttpClient http = HttpClient.newHttpClient();
     private Path directory;
     private AttuneNode node;
     private RestClient admin;
@@ -128,6 +134,75 @@ final class ProblemListTest {
         awaitList("revoked/", "problem clients-refused");
         advance(Duration.ofHours(1));
         awaitList("revoked/");
+    }
+
+    @Test
+    void instanceThatIsCutOffForItsToken_hasNotDied() throws Exception {
+        JsonNode token = call("POST", "tokens", "{'name': 'cut', 'role': 'reader'}");
+        JsonNode other = call("POST", "tokens", "{'name': 'dead', 'role': 'reader'}");
+        List<String> files = List.of("envs/deaths/apps/cut/files/a.yaml", "envs/deaths/apps/dead/files/a.yaml");
+        for (String each : files) call("PUT", each, "v: 1");
+        try (CrashableLink link = new CrashableLink("127.0.0.1:" + node.apiPort());
+                AttuneClient cut = connect(token);
+                AttuneClient dead = connect(other, link.endpoint())) {
+            cut.config(InstanceSpec.of("i1", "deaths", "cut"));
+            dead.config(InstanceSpec.of("i2", "deaths", "dead"));
+            for (String each : files) call("PUT", each, "v: 2");
+            advance(Duration.ofMinutes(1));
+            admin.send("DELETE", "/api/v1/tokens/" + token.get("id").asText(), "");
+            awaitList("deaths/", "problem clients-refused");
+            link.crash();
+
+            await().atMost(Duration.ofSeconds(90)).until(() -> listCrashed().contains("dead"));
+            assertThat(listCrashed()).doesNotContain("cut");
+        }
+    }
+
+    private List<String> listCrashed() throws Exception {
+        return call("GET", "attention", "").get("crashes").findValuesAsText("application");
+    }
+
+    @Test
+    void handshakesWithoutUpgrade_areAProblemWhileKnownClientsRepeatThem() throws Exception {
+        String token = call("POST", "tokens", "{'name': 'proxied', 'role': 'reader'}")
+                .get("token")
+                .asText();
+        for (int i = 0; i < 4; i++) {
+            sendHandshake("Accept", "*/*");
+            sendHandshake("Authorization", "Bearer attune_unknown");
+            assertThat(admin.get(SessionProtocol.PATH).statusCode()).isEqualTo(200);
+            advance(Duration.ofSeconds(3));
+        }
+        sendHandshake("Authorization", "Bearer " + token);
+        assertThat(list(admin, "")).doesNotContain("problem upgrade-header-missing");
+
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            advance(Duration.ofSeconds(3));
+            sendHandshake("Authorization", "Bearer " + token);
+            assertThat(list(admin, "")).contains("problem upgrade-header-missing");
+        });
+
+        advance(Duration.ofMinutes(1));
+        sendHandshake("Authorization", "Bearer " + token);
+        await().untilAsserted(() -> assertThat(list(admin, "")).doesNotContain("problem upgrade-header-missing"));
+    }
+
+    private void sendHandshake(String header, String value) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + node.apiPort() + SessionProtocol.PATH))
+                .version(HttpClient.Version.HTTP_1_1)
+                .headers(header, value, "Sec-WebSocket-Key", "AAAAAAAAAAAAAAAAAAAAAA==")
+                .build();
+        assertThat(http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+                .isIn(401, 426);
+    }
+
+    @Test
+    void invalidSource_namesItsFile_butNoOtherText() throws Exception {
+        call("POST", "envs/named/sources/a/status", "{'result': 'invalid', 'file': 'orders/a.yaml'}");
+        call("POST", "envs/named/sources/b/status", "{'result': 'invalid', 'file': 'password: hunter2'}");
+        awaitList("named/", "problem apply-failing", "problem apply-failing");
+        assertThat(read(admin, "named/").toString()).contains("orders/a.yaml").doesNotContain("hunter2");
     }
 
     @Test
@@ -261,8 +336,12 @@ final class ProblemListTest {
     }
 
     private AttuneClient connect(JsonNode token) {
+        return connect(token, "127.0.0.1:" + node.apiPort());
+    }
+
+    private AttuneClient connect(JsonNode token, String endpoint) {
         return AttuneClient.builder()
-                .endpoints("127.0.0.1:" + node.apiPort())
+                .endpoints(endpoint)
                 .token(token.get("token").asText())
                 .snapshotDirectory(directory.resolve(token.get("id").asText()))
                 .startTimeout(Duration.ofMinutes(1))

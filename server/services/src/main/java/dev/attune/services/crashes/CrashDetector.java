@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,22 +58,28 @@ public final class CrashDetector {
     private final InstanceDirectory directory;
     private final LostConnections local;
     private final Function<Bytes, List<CompletableFuture<Bytes>>> peers;
+    private final BooleanSupplier handshakesFailing;
     private final Clock clock;
     private final Map<InstanceScope, Integer> confirmations = new HashMap<>();
     // By environment, so that a round reads the audit log once.
     private final Map<String, RecentWrites> writes = new HashMap<>();
 
-    /** @param peers sends a request to {@link LostConnections#respond} on every other node */
+    /**
+     * @param peers sends a request to {@link LostConnections#respond} on every other node
+     * @param handshakesFailing whether a proxy keeps running instances from reconnecting
+     */
     public CrashDetector(
             KeyspaceClient store,
             InstanceDirectory directory,
             LostConnections local,
             Function<Bytes, List<CompletableFuture<Bytes>>> peers,
+            BooleanSupplier handshakesFailing,
             Clock clock) {
         this.store = store;
         this.directory = directory;
         this.local = local;
         this.peers = peers;
+        this.handshakesFailing = handshakesFailing;
         this.clock = clock;
     }
 
@@ -105,6 +112,7 @@ public final class CrashDetector {
         for (CompletableFuture<Bytes> each : peers.apply(Records.write(application)))
             losses.addAll(Futures.await(each.thenApply(response -> List.of(Records.read(response, Loss[].class)))
                     .exceptionally(failure -> List.of())));
+        if (handshakesFailing.getAsBoolean()) losses.removeIf(each -> !each.failedStart() && !each.exited());
         // This spares listing a large fleet that has lost a few connections, or has reconnected.
         if (losses.size() <= countVoters(application)) return Optional.empty();
         FleetView<List<InstanceRecord>> fleet = Futures.await(
@@ -113,6 +121,7 @@ public final class CrashDetector {
         Map<String, Long> connected = new HashMap<>();
         for (InstanceRecord each : fleet.value())
             if (each.votes()) connected.merge(each.spec().id(), each.connectedMillis(), Math::min);
+        removeCutOff(losses, connected.keySet());
         RecentWrites recent = writes.computeIfAbsent(
                 application.environment(),
                 name -> reads.read(ReadLevel.STALE, view -> new RecentWrites(view, name, since)));
@@ -126,6 +135,15 @@ public final class CrashDetector {
                         .toList();
         return toReport(application, suspects, moved, each -> CrashTally.count(each, losses, connected))
                 .or(() -> toReport(application, last, moved, each -> CrashTally.countStarted(each, losses, connected)));
+    }
+
+    /** Leaves out the instances that are absent because of their token. One that has returned with a new token counts like any other. */
+    private static void removeCutOff(List<Loss> losses, Set<String> connected) {
+        Map<String, Boolean> lastWasCutOff = new HashMap<>();
+        losses.sort(Comparator.comparingLong(Loss::lostMillis));
+        for (Loss each : losses) lastWasCutOff.put(each.instance(), each.cutOff());
+        losses.removeIf(
+                each -> lastWasCutOff.getOrDefault(each.instance(), false) && !connected.contains(each.instance()));
     }
 
     private static Optional<CrashReport> toReport(

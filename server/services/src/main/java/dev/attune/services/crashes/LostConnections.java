@@ -39,6 +39,7 @@ public final class LostConnections {
      * @param newProcess whether it was the first connection of its process
      * @param failedStart whether the process ended after it had reported a failed start
      * @param exited whether it ended itself, with an exit code that is not known
+     * @param cutOff whether the node closed it because of its token
      */
     public record Loss(
             String instance,
@@ -47,7 +48,8 @@ public final class LostConnections {
             long connectedMillis,
             long lostMillis,
             boolean failedStart,
-            boolean exited) {}
+            boolean exited,
+            boolean cutOff) {}
 
     public LostConnections(Clock clock) {
         this.clock = clock;
@@ -116,6 +118,7 @@ public final class LostConnections {
         private final long connectedMillis = clock.millis();
         private volatile boolean ended;
         private volatile boolean exited;
+        private volatile boolean cutOff;
         private volatile long failedMillis;
 
         WatchedSeat(InstanceSpec spec, boolean newProcess, Voters.Seat next) {
@@ -149,7 +152,8 @@ public final class LostConnections {
                         connectedMillis,
                         clock.millis(),
                         hasJustFailed(),
-                        exited);
+                        exited,
+                        cutOff);
                 ended = true;
                 add(new InstanceScope(spec.environment(), spec.application()), now);
             }
@@ -160,6 +164,12 @@ public final class LostConnections {
         public void exiting() {
             exited = true;
             next.exiting();
+        }
+
+        @Override
+        public void cutOff() {
+            cutOff = true;
+            next.cutOff();
         }
 
         @Override

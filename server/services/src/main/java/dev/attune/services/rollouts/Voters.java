@@ -54,6 +54,9 @@ public interface Voters {
         /** Reports that its process ends itself. No write that it has yet to apply is the cause, but an earlier one may be. */
         default void exiting() {}
 
+        /** Reports, just before {@link #left}, that the node has closed the connection because of its token. */
+        default void cutOff() {}
+
         /** Reports that the subscription has ended. */
         void left();
     }

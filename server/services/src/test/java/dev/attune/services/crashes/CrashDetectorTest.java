@@ -64,6 +64,7 @@ final class CrashDetectorTest {
     private final FileServices services = FileServices.create(keyspace, clock);
     private final PublishService files = services.publisher();
     private long write;
+    private boolean handshakesFailing;
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
     private final List<LostConnections> nodes = List.of(new LostConnections(clock), new LostConnections(clock));
     private final CrashDetector detector = new CrashDetector(
@@ -71,12 +72,18 @@ final class CrashDetectorTest {
             directory,
             nodes.get(0),
             request -> List.of(CompletableFuture.completedFuture(nodes.get(1).respond(request))),
+            () -> handshakesFailing,
             clock);
     private List<Connection> fleet = List.of();
 
     private record Connection(InstanceRegistry.Entry entry, Voters.Seat seat) {
         void depart() {
             seat.departed();
+            lose();
+        }
+
+        void cutOff() {
+            seat.cutOff();
             lose();
         }
 
@@ -304,6 +311,40 @@ final class CrashDetectorTest {
                 .orElseThrow()
                 .createRevision();
         commit(new WriteResult(WriteResult.Outcome.ROLLED_BACK, clock.millis(), 0, "", "", List.of()).store(revision));
+    }
+
+    @Test
+    void cutOffForTheToken_isNoCrash_evenAfterAnEarlierReconnect() {
+        fleet.forEach(Connection::lose);
+        pass(5);
+        connect("a", 5, false).forEach(Connection::cutOff);
+        assertThat(pass(120)).isEmpty();
+    }
+
+    @Test
+    void deathAfterTheRenewalOfAToken_isReported() {
+        fleet.forEach(Connection::cutOff);
+        pass(5);
+        connect("a", 5, false).subList(0, 4).forEach(Connection::lose);
+        assertThat(pass(60)).hasSize(1);
+    }
+
+    @Test
+    void lossesWhileHandshakesFail_countOnlyIfTheyOutlastTheRepair() {
+        fleet.forEach(Connection::lose);
+        pass(15);
+        handshakesFailing = true;
+        assertThat(pass(180)).isEmpty();
+        handshakesFailing = false;
+        assertThat(pass(60)).hasSize(1);
+    }
+
+    @Test
+    void exitsWhileHandshakesFail_areReported() {
+        handshakesFailing = true;
+        fleet.forEach(each -> each.seat().exiting());
+        fleet.forEach(Connection::lose);
+        assertThat(pass(60)).hasSize(1);
     }
 
     @Test

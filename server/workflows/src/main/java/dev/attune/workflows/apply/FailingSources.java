@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** The sources that {@code attune apply --watch} cannot apply. A failure expires unless the command repeats it. Thread-safe; blocks. */
 public final class FailingSources implements ProblemSource {
@@ -29,6 +30,8 @@ public final class FailingSources implements ProblemSource {
     private static final long EVERY_SECONDS_MAX = Duration.ofDays(1).toSeconds();
     // The time that a round itself may take.
     private static final long ROUND_SECONDS = 180;
+    // The cause reaches chat channels, so any other text is left out.
+    private static final Pattern PATH = Pattern.compile("[\\p{L}\\p{N}._/-]{1,300}");
 
     private final KeyspaceClient store;
 
@@ -41,7 +44,7 @@ public final class FailingSources implements ProblemSource {
     /** Returns the writes for a result; none while it stays the same and is not about to expire. */
     List<Operation> plan(String reporter, SourceRef source, SourceStatusRequest status, Audit audit) {
         String result = ApiValues.orEmpty(status.result());
-        String cause = describe(result);
+        String cause = describe(result, ApiValues.orEmpty(status.file()));
         long every = Math.max(0, Math.min(EVERY_SECONDS_MAX, Objects.requireNonNullElse(status.everySeconds(), 0L)));
         long gapMillis = TimeUnit.SECONDS.toMillis(every + ROUND_SECONDS);
         Bytes key = STORED.start().concat(Bytes.utf8(source.toString()));
@@ -58,11 +61,12 @@ public final class FailingSources implements ProblemSource {
                 : List.of();
     }
 
-    private static String describe(String result) {
+    private static String describe(String result, String file) {
         return switch (result) {
             case SourceStatusRequest.OK -> "";
             case SourceStatusRequest.UNREADABLE -> "the source cannot be read";
-            case SourceStatusRequest.INVALID -> "the source is invalid";
+            case SourceStatusRequest.INVALID ->
+                PATH.matcher(file).matches() ? "the file " + file + " is invalid" : "the source is invalid";
             case SourceStatusRequest.REFUSED -> "its change was refused or rolled back";
             default ->
                 throw FileRequests.invalid("result: missing or unknown (expected: ok, unreadable, invalid or refused)");

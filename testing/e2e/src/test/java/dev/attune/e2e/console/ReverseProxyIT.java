@@ -124,7 +124,7 @@ final class ReverseProxyIT {
                 .start();
         try (watch) {
             browser.open("");
-            browser.sees("the source is invalid");
+            browser.sees("the file billing/default/a.yaml is invalid");
             browser.holds("!document.body.innerText.includes('All clear')");
             browser.sees("1 problem");
             Files.writeString(file, "a: 1");

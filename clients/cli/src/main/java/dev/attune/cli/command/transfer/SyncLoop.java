@@ -39,6 +39,7 @@ final class SyncLoop implements AutoCloseable {
     private boolean first = true;
     private boolean repeating;
     private String roundResult = SourceStatusRequest.OK;
+    private @Nullable String invalidFile;
     private boolean reportedOk;
 
     /** Null unless requests wake the loop. */
@@ -65,6 +66,7 @@ final class SyncLoop implements AutoCloseable {
         while (true) {
             try {
                 roundResult = SourceStatusRequest.OK;
+                invalidFile = null;
                 round.run();
                 reportStatus(roundResult, seconds);
             } catch (IOException | AttuneException | IllegalArgumentException e) {
@@ -94,7 +96,7 @@ final class SyncLoop implements AutoCloseable {
     private void reportStatus(String result, long everySeconds) {
         boolean ok = result.equals(SourceStatusRequest.OK);
         if (ok && reportedOk) return;
-        reportedOk = source.tryReportStatus(new SourceStatusRequest(result, everySeconds)) && ok;
+        reportedOk = source.tryReportStatus(new SourceStatusRequest(result, everySeconds, invalidFile)) && ok;
     }
 
     boolean isRepeating() {
@@ -131,6 +133,7 @@ final class SyncLoop implements AutoCloseable {
                 .commit(new CommitOrder(source, checkout, context.environment(), false));
         ApplyPlan plan = rollouts.planInTurn(context, source, () -> planner.plan(prune, true));
         imported.skipped().forEach(each -> report("left out " + each.path() + ": " + each.reason()));
+        if (!plan.problems().isEmpty()) invalidFile = plan.problems().get(0).path();
         plan.notes().forEach(this::report);
         plan.remarks().warnings().forEach(context.warnings()::record);
         return plan;

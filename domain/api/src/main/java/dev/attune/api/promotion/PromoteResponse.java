@@ -16,10 +16,8 @@ public record PromoteResponse(
         @Nullable String change,
         @Nullable Long rollout,
         List<File> files,
-        @JsonPropertyDescription("The earlier requests of this promotion that were closed.") @Nullable
-                List<String> withdrawn,
-        @JsonPropertyDescription("The running rollouts of earlier runs. A release stops the obsolete ones.") @Nullable
-                List<SourceRollout> earlierRollouts) {
+        @JsonPropertyDescription("The earlier requests of this promotion that were closed.") @Nullable List<String> withdrawn,
+        @JsonPropertyDescription("The running rollouts of earlier runs. A release stops the obsolete ones.") @Nullable List<SourceRollout> earlierRollouts) {
     /** A file that differs. If it is changed, its new content has the secrets encrypted for the target. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record File(
@@ -35,8 +33,6 @@ public record PromoteResponse(
                     List<String> lines,
             @Nullable String text,
             @JsonPropertyDescription("Present if the content is not UTF-8.") @Nullable String base64,
-            @JsonPropertyDescription("Secrets that are copied or left empty, and undone emergency releases.") @Nullable
-                    List<String> warnings,
-            @JsonPropertyDescription("The same warnings with their codes.") @Nullable
-                    List<CodedWarning> codedWarnings) {}
+            @JsonPropertyDescription("Secrets that are copied or left empty, and undone emergency releases.") @Nullable List<String> warnings,
+            @JsonPropertyDescription("The same warnings with their codes.") @Nullable List<CodedWarning> codedWarnings) {}
 }

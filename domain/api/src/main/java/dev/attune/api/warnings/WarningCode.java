@@ -5,6 +5,7 @@ import java.util.Locale;
 /** The kinds of warnings. Pipelines accept a warning by its code, so never rename one. The manual's reference describes each. */
 public enum WarningCode {
     // Rollbacks
+    RESTART_NEEDED,
     SECRET_RESTORED,
     WIDE_ROLLBACK,
 

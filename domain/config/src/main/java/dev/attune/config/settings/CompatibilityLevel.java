@@ -108,6 +108,7 @@ public record CompatibilityLevel(int number) {
         CAREFUL_FILE_ROLLBACK(
                 6,
                 "rollback FILE refuses to change another application, to empty its own, to undo a rollback or to skip a refused write."),
+        UNDOS_RESTART(6, "The rollback of a release with --restart restarts instances too."),
         EVERY_PROBLEM_COUNTS(
                 6,
                 "attune cluster doctor also fails for problems of applications, channels, rollouts and background tasks."),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
@@ -103,6 +104,46 @@ final class RestartsTest extends OrdersOnNode {
         assertThat(events)
                 .containsExactly(
                         "a stops", "a starts with 2", "b stops", "b starts with 2", "c stops", "c starts with 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "undo, false, undo?rollout=1",
+        "undo-all, true, undo?rollout=1",
+        "undo-atomic, false, undo?rollout=1&strategy=atomic",
+        "undo-file, false, apps/orders/files/a.yaml/rollback?to=1"
+    })
+    void rollbackOfARestartingWrite_restartsToo(String environment, boolean all, String route) throws Exception {
+        startThree(environment);
+        assertThat(phaseAtEnd(environment, release(environment, 2, "\"restart\":{\"all\":" + all + "},")))
+                .isEqualTo("COMMITTED");
+        events.clear();
+
+        var response = call("POST", "/api/v1/envs/" + environment + "/" + route, "");
+
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
+        assertThat(response.headers().firstValue(CodedWarning.HEADER)).isEmpty();
+        assertThat(phaseAtEnd(environment, 2)).isEqualTo("COMMITTED");
+        assertThat(events)
+                .containsExactly(
+                        "a stops", "a starts with 1", "b stops", "b starts with 1", "c stops", "c starts with 1");
+    }
+
+    @Test
+    void undoThatCannotRestart_namesTheCommand_ifItsWriteRestarted() throws Exception {
+        startThree("named");
+        ended("named", release("named", 2, "\"restart\":{},"));
+        ended("named", release("named", 3, "\"strategy\":\"atomic\","));
+        events.clear();
+
+        var plain = call("POST", "/api/v1/envs/named/undo?rollout=2", "");
+        var immediate = call("POST", "/api/v1/envs/named/undo?rollout=1&strategy=immediate", "");
+
+        assertThat(plain.statusCode()).isEqualTo(200);
+        assertThat(plain.headers().firstValue(CodedWarning.HEADER)).isEmpty();
+        assertThat(immediate.headers().firstValue(CodedWarning.HEADER).orElseThrow())
+                .contains("restart-needed", "Run: attune restart named/orders");
+        assertThat(events).isEmpty();
     }
 
     @Test

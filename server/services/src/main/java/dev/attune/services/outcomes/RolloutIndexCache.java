@@ -1,6 +1,7 @@
 package dev.attune.services.outcomes;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import dev.attune.config.release.Reversal;
 import dev.attune.http.memory.Caches;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.RequestMemory;
@@ -58,6 +59,15 @@ public final class RolloutIndexCache {
     /** Returns the rollout that delivered a release, if it is retained. */
     public Optional<RolloutRecord> findDelivering(Coordinate file, long release, ReadLevel level) {
         return Optional.ofNullable(find(file, level).get(release)).map(Delivery::rollout);
+    }
+
+    /** Returns the retained rollouts of the releases that a rollback takes back. */
+    public List<RolloutRecord> listReversed(Coordinate file, Reversal reversal, ReadLevel level) {
+        Long only = reversal.undone();
+        return find(file, level).entrySet().stream()
+                .filter(each -> only == null ? each.getKey() > reversal.restored() : only.equals(each.getKey()))
+                .map(each -> each.getValue().rollout())
+                .toList();
     }
 
     /** Returns the rollouts of an environment, newest first. */

@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
 import java.util.Set;
@@ -37,8 +38,14 @@ public interface InstanceDelivery {
      *
      * @param change the id of the change whose edits these are; empty for none
      * @param replaced the rollouts that an urgent write ends. The plan was made as if they had ended
+     * @param restarts those of the write that it undoes. If none are requested, the environment decides
      */
-    record Order(ReleaseGate.AdmittedPlan plan, WriteStrategy strategy, String change, Set<Long> replaced) {
+    record Order(
+            ReleaseGate.AdmittedPlan plan,
+            WriteStrategy strategy,
+            String change,
+            Set<Long> replaced,
+            RestartPlan restarts) {
         /** Returns whether the write waits for no other write. */
         public boolean isUrgent() {
             return strategy == WriteStrategy.IMMEDIATE || plan.isUrgent();

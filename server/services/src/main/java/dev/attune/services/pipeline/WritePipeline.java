@@ -13,6 +13,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
@@ -289,7 +290,9 @@ public final class WritePipeline {
             WriteStrategy chosen = strategy != null
                     ? strategy
                     : plan.files().get(0).environment().delivery().strategyAt(compatibilityLevel());
-            InstanceDelivery.Order order = new InstanceDelivery.Order(plan, chosen, change, Set.copyOf(replaced));
+            RestartPlan restarts = new UndoneRestarts(view, rolloutIndex, compatibilityLevel()).choose(plan, chosen);
+            InstanceDelivery.Order order =
+                    new InstanceDelivery.Order(plan, chosen, change, Set.copyOf(replaced), restarts);
             boolean endsMore = false;
             if (order.isUrgent()) {
                 delivery.handOverOpenWrite(view, plan);

@@ -13,7 +13,6 @@ import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
-import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
@@ -113,7 +112,7 @@ public final class WriteRollouts {
                 "",
                 checked ? voteMillis : RolloutRequestReader.LOST_MILLIS,
                 order.change(),
-                restarts ? RestartDefaults.REQUESTED : RestartPlan.DEFAULT);
+                restarts && !order.restarts().isRequested() ? RestartDefaults.REQUESTED : order.restarts());
     }
 
     /**

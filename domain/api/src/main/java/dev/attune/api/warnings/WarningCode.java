@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum WarningCode {
     // Rollbacks
     RESTART_NEEDED,
+    PLACEHOLDER_UNDEFINED,
     SECRET_RESTORED,
     WIDE_ROLLBACK,
 

@@ -1,5 +1,6 @@
 package dev.attune.config.layers;
 
+import dev.attune.config.format.Document;
 import dev.attune.model.diff.LineDiff;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,10 +46,7 @@ final class KeyedLines {
 
     KeyedLines(KeyedText source) {
         String text = source.content().text();
-        source.content()
-                .limits()
-                .limit("Merging the lines", 12)
-                .count(text.lines().count() * LINE_BYTES + 2L * text.length());
+        reserveMemory(source.content());
         for (String each : LINE_END.split(text, -1)) lines.add(new Line(each, null, ""));
         source.entries().forEach((key, entry) -> {
             int index = entry.start().line() - 1;
@@ -58,6 +56,11 @@ final class KeyedLines {
             lines.set(index, new Line(line.text, key, line.text.substring(Math.min(end, line.text.length()))));
         });
         for (int i = 0; i < lines.size(); i++) unique.merge(lines.get(i).id(), i, (first, second) -> ABSENT);
+    }
+
+    static void reserveMemory(Document content) {
+        String text = content.text();
+        content.limits().limit("Merging the lines", 12).count(text.lines().count() * LINE_BYTES + 2L * text.length());
     }
 
     int size() {

@@ -52,7 +52,9 @@ public final class ChangeRollback {
 
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
-        List<FileEdit> items = UndoTarget.of(environment, held.change()).toEdits();
+        List<FileEdit> items = UndoTarget.of(environment, held.change())
+                .selectRemaining(pipeline)
+                .toEdits();
         Batch batch = new Batch(
                 items,
                 new ReleaseMetadata(who, why, audit.millis(), ReleaseMetadata.ANY_BASE).asRollback(),

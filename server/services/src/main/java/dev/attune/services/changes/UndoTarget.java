@@ -11,6 +11,7 @@ import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.WritePipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -66,6 +67,11 @@ public record UndoTarget(
                 plan.message(),
                 plan.files(),
                 ended ? 0 : rollout.number());
+    }
+
+    /** Returns the part of the write that is not undone yet. */
+    public UndoTarget selectRemaining(WritePipeline pipeline) {
+        return rollout > 0 ? this : new UndoTarget(name, revision, author, message, pipeline.selectRemaining(moves), 0);
     }
 
     List<FileEdit> toEdits() {

@@ -149,7 +149,7 @@ final class EditValidator {
         return new PlannedEdit(
                 resolved,
                 undo ? List.of() : List.of(new Exposure(snapshot.format(), null, "")),
-                undo ? history.classifyUndo(snapshot, batch.metadata().author()) : Direction.FORWARD,
+                undo ? history.classifyDeletion(snapshot, batch.metadata().author()) : Direction.FORWARD,
                 ReferenceResolver.Bindings.NONE,
                 metadata -> PLANNER.delete(snapshot.file(), snapshot.pointer(), unchanged(snapshot), metadata));
     }

@@ -13,6 +13,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
@@ -32,6 +33,7 @@ import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.undo.LaterRollouts;
+import dev.attune.services.undo.RemainingMoves;
 import dev.attune.services.undo.RollbackIntent;
 import java.util.ArrayList;
 import java.util.List;
@@ -405,6 +407,11 @@ public final class WritePipeline {
                 planner.resolve(edit, FileSnapshot.read(view, settingsCache, edit.file()))
                         .bytes(),
                 Bytes.EMPTY);
+    }
+
+    /** Returns the files of a released write that its undo must change. */
+    public List<FileMove> selectRemaining(List<FileMove> write) {
+        return transactions.run(view -> new RemainingMoves(view, settingsCache, declared).select(write));
     }
 
     /** Fails unless a batch is valid and passes the gate. Does not wait for other writes. */

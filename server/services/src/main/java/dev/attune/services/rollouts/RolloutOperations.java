@@ -144,6 +144,12 @@ public final class RolloutOperations {
         return pipeline.effects().describe(record.plan().files());
     }
 
+    List<FileEdit> planUndo(RolloutRecord record) {
+        return pipeline.selectRemaining(record.plan().files()).stream()
+                .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
+                .toList();
+    }
+
     /** Returns the strategy of the writes that name none. */
     WriteStrategy findDefaultStrategy(String environment) {
         return reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE)

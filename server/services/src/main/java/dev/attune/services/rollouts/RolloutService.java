@@ -64,9 +64,7 @@ public final class RolloutService {
         RolloutRequest how = new RolloutRequestReader(
                         new StartRolloutRequest(null, null, word, null, null, null, null, null, null, null))
                 .toRequest(message);
-        List<FileEdit> edits = rollout.record().plan().files().stream()
-                .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
-                .toList();
+        List<FileEdit> edits = rollouts.planUndo(rollout.record());
         Optional<String> warning = describeRollbacks(caller, edits);
         return describe(
                 begin(

@@ -1,19 +1,19 @@
 package dev.attune.services.undo;
 
 import dev.attune.config.format.Document;
-import dev.attune.config.layers.KeyMerge;
+import dev.attune.config.layers.InverseEdit;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The state that a rollback gives a file.
@@ -26,8 +26,14 @@ public record Restoration(StoredRelease content, DeclaredValues.Tuning tuning) {
             FileSnapshot snapshot, long release, RollbackIntent intent, DeclaredValues declared) {
         if (snapshot.pointer().isEmpty()) throw FilePlanner.notFound(snapshot.file());
         StoredRelease earlier = snapshot.readRelease(release);
-        if (intent instanceof RollbackIntent.Undo undo && undo.release() > 0)
-            return undo(snapshot, earlier, snapshot.readRelease(undo.release()), declared);
+        if (intent instanceof RollbackIntent.Undo undo && undo.release() > 0) {
+            StoredRelease written = snapshot.readRelease(undo.release());
+            return undo(snapshot, earlier, written, declared)
+                    .orElseThrow(() -> new AttuneException(
+                            ErrorCode.CONFLICT,
+                            "Nothing was rolled back, because a later write has changed "
+                                    + snapshot.compare(snapshot.readRelease(release), written) + " back already."));
+        }
         if (intent instanceof RollbackIntent.ToTime time)
             earlier = KeptSecrets.apply(snapshot, earlier, time.keptSecrets());
         DeclaredValues.Tuning tuning =
@@ -35,8 +41,8 @@ public record Restoration(StoredRelease content, DeclaredValues.Tuning tuning) {
         return new Restoration(tuning.merged() == null ? earlier : earlier.withText(tuning.merged()), tuning);
     }
 
-    /** The content before the write is a layer over the current one, with the keys of the write. */
-    private static Restoration undo(
+    /** The content before the write is a layer over the current one, with the keys of the write. Empty if all of them are back. */
+    static Optional<Restoration> undo(
             FileSnapshot snapshot, StoredRelease before, StoredRelease after, DeclaredValues declared) {
         if (snapshot.current() == 0) throw refuse("the file has been deleted since");
         StoredRelease current = snapshot.readRelease(snapshot.current());
@@ -45,21 +51,28 @@ public record Restoration(StoredRelease content, DeclaredValues.Tuning tuning) {
         Document now = snapshot.parse(current);
         KeySet keys = KeySet.between(old, written);
 
-        KeySet changed = keys.intersect(KeySet.between(written, declared.removeTuning(snapshot, now)));
+        Document untuned = declared.removeTuning(snapshot, now);
+        KeySet changed = keys.intersect(KeySet.between(written, untuned));
         // The value of a tuning step or a rollback may be a tuned one.
         if (after.release().kind() != ReleaseKind.NORMAL) changed = changed.intersect(KeySet.between(written, now));
-        if (!changed.isEmpty()) throw refuse("a later write has changed " + changed);
+        KeySet unlike = KeySet.between(old, untuned);
+        KeySet disputed = changed.isWholeFile() && !unlike.isEmpty() ? changed : changed.intersect(unlike);
+        KeySet remaining = keys.without(changed).union(disputed);
+        if (remaining.isEmpty() && !keys.isEmpty()) return Optional.empty();
 
         DeclaredValues.Tuning tuning =
-                declared.restore(snapshot, before.release().number(), old.bytes(), keys);
-        if (RollbackHistory.hasSameValues(after, current)) return new Restoration(before, tuning);
-        Bytes text = old.bytes().equals(written.bytes())
-                ? now.bytes()
-                : KeyMerge.combine(written, now, old, keys)
-                        .orElseThrow(() -> refuse("the earlier values do not fit into the current file"))
-                        .content()
-                        .bytes();
-        return new Restoration(before.withText(text).withBindings(restoreReferences(before, after, current)), tuning);
+                declared.restore(snapshot, before.release().number(), old.bytes(), remaining);
+        if (RollbackHistory.hasSameValues(after, current)) return Optional.of(new Restoration(before, tuning));
+        Document result = new InverseEdit(old, written)
+                .applyTo(now, remaining, disputed)
+                .orElseThrow(() -> refuse(
+                        disputed.isEmpty()
+                                ? "the earlier values do not fit into the current file"
+                                : "a later write has changed " + disputed));
+        if (!disputed.isEmpty() && result.bytes().equals(now.bytes())) return Optional.empty();
+        UndefinedPlaceholders.warn(snapshot, old, now, result);
+        return Optional.of(new Restoration(
+                before.withText(result.bytes()).withBindings(restoreReferences(before, after, current)), tuning));
     }
 
     /** A reference gets its earlier value only if the write changed it, or the current release lacks it. */

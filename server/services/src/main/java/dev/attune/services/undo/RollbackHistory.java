@@ -56,7 +56,9 @@ public final class RollbackHistory {
     private boolean isLastWrite(FileSnapshot snapshot, StoredRelease before, long after) {
         StoredRelease last = findLastWrite(snapshot);
         if (after == last.release().number()) return true;
-        KeySet keys = snapshot.compare(before, snapshot.readRelease(after));
+        StoredRelease written = snapshot.readRelease(after);
+        KeySet keys = snapshot.compare(before, written);
+        if (snapshot.compare(written, last).overlaps(keys)) return false;
         return snapshot.findRelease(findPrevious(snapshot, last))
                 .filter(previous -> snapshot.compare(previous, last).equals(keys)
                         && !snapshot.compare(previous, before).overlaps(keys))
@@ -74,8 +76,16 @@ public final class RollbackHistory {
         return last;
     }
 
+    /** Returns the direction of an edit that undoes the creation of a file. */
+    public Direction classifyDeletion(FileSnapshot snapshot, String who) {
+        boolean editedSince = snapshot.findRelease(snapshot.current())
+                .filter(current -> findPrevious(snapshot, current) > 0)
+                .isPresent();
+        return editedSince ? Direction.FURTHER_BACK : classifyUndo(snapshot, who);
+    }
+
     /** Returns the direction of an edit that undoes the last release or deletion. */
-    public Direction classifyUndo(FileSnapshot snapshot, String who) {
+    private Direction classifyUndo(FileSnapshot snapshot, String who) {
         if (snapshot.current() > 0) return classify(snapshot.readRelease(snapshot.current()), who);
         return deleters.apply(snapshot)
                         .filter(each -> !CallerNames.isSame(each, who))

@@ -16,19 +16,18 @@ import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutService;
 import java.util.List;
 
 /**
- * Undoes one write, and leaves the later ones alone. Each call fails with {@code CONFLICT} if somebody has changed one of its keys since.
+ * Undoes one write, and leaves the later ones alone. Each call fails with {@code CONFLICT} if it would overwrite a later write.
  * Thread-safe; blocks.
  */
 public final class UndoService {
     private final KeyspaceClient store;
-    private final RolloutIndexCache index;
+    private final WritePipeline pipeline;
     private final ChangeService changes;
     private final RolloutService rollouts;
     private final WriteUndoer undoer;
@@ -36,7 +35,7 @@ public final class UndoService {
     public UndoService(
             KeyspaceClient store, WritePipeline pipeline, ChangeService changes, RolloutService rollouts, Audit audit) {
         this.store = store;
-        this.index = pipeline.rolloutIndex();
+        this.pipeline = pipeline;
         this.changes = changes;
         this.rollouts = rollouts;
         this.undoer = new WriteUndoer(store, pipeline, changes, audit);
@@ -72,6 +71,10 @@ public final class UndoService {
     }
 
     private UndoTarget find(Principal caller, String environment, WriteSelector write) {
+        return findWhole(caller, environment, write).selectRemaining(pipeline);
+    }
+
+    private UndoTarget findWhole(Principal caller, String environment, WriteSelector write) {
         if (write instanceof WriteSelector.OfChange change)
             return UndoTarget.of(environment, changes.get(caller, environment, change.id()));
         if (write instanceof WriteSelector.OfRollout rollout)
@@ -79,8 +82,11 @@ public final class UndoService {
                     rollouts.get(caller, environment, rollout.number()).record());
 
         return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
-            WriteFinder finder =
-                    new WriteFinder(view, new WriteResultReader(store, index, view, environment), caller, environment);
+            WriteFinder finder = new WriteFinder(
+                    view,
+                    new WriteResultReader(store, pipeline.rolloutIndex(), view, environment),
+                    caller,
+                    environment);
             return write instanceof WriteSelector.LastOfFile last
                     ? new LastWriteResolver(view, finder, caller, last.file(), store.compatibilityLevel()).resolve()
                     : finder.findAt(((WriteSelector.AtRevision) write).revision());

@@ -47,6 +47,94 @@ final class UndoOneWriteTest extends VotingFixture {
         assertThat(ok("get " + file)).isEqualTo("size=3\n");
     }
 
+    @Test
+    void textFile_keepsItsLaterLines_unlessTheyConflict() throws Exception {
+        String site = environment + "/orders/site.conf";
+        put(site, "timeout 60;\ngzip on;\n");
+        put(site, "timeout 1;\ngzip on;\n");
+        long harmful = findNewest();
+        put(site, "timeout 2;\ngzip off;\n");
+        assertThat(exits(4, undo(harmful))).contains("a later write has changed the content");
+        put(site, "timeout 1;\ngzip off;\n");
+
+        assertThat(ok(undo(harmful))).doesNotContain("gzip");
+
+        assertThat(ok("get " + site)).isEqualTo("timeout 60;\ngzip off;\n");
+        assertThat(listUndone()).containsExactly(harmful);
+        assertThat(exits(4, undo(harmful))).contains("back already");
+    }
+
+    @Test
+    void mergedList_isVotedOn_validated_andNeedsApproval() throws Exception {
+        put(file, "size=bad\nl[0]=a\nl[1]=b\n");
+        put(file, "size=2\nl[0]=x\nl[1]=b\n");
+        long write = findNewest();
+        ok(undo(write));
+        put(file, "size=2\nl[0]=x\nl[1]=c\n");
+        connect("i1", new Pool());
+        assertThat(exits(1, undo(write))).contains("i1");
+
+        ok("settings env " + environment + " --approvals 1");
+        assertThat(exits(1, undo(write) + " --strategy immediate")).contains("--submit");
+        ok("settings env " + environment + " --approvals 0");
+
+        put(environment + "/orders/size.json", "{\"properties\": {\"size\": {\"type\": \"integer\"}}}");
+        ok("settings file " + file + " --schema size.json");
+        assertThat(node.cli()
+                        .run("", (undo(write) + " --strategy immediate").split(" "))
+                        .toString())
+                .contains("integer");
+        assertThat(ok("get " + file)).contains("l[0]=x");
+    }
+
+    @Test
+    void keysAndFilesThatAreBack_doNotBlockTheRest() throws Exception {
+        String other = environment + "/orders/other.properties";
+        put(other, "a=1\n");
+        ok("release " + environment + " --set orders/app.properties:size=2 --set orders/app.properties:log=debug"
+                + " --set orders/other.properties:a=2 --wait");
+        long write = findNewest();
+        set("size 1");
+        ok("set " + other + " a 1");
+
+        assertThat(ok(undo(write))).doesNotContain("other.properties");
+
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
+    }
+
+    @Test
+    void createdFile_isDeletedOnceItsLaterWritesAreUndone() throws Exception {
+        String added = environment + "/orders/new.properties";
+        put(added, "a=0\n");
+        ok("rollback " + added);
+        put(added, "a=1\n");
+        long creation = findNewest();
+        ok("set " + added + " a 2");
+        assertThat(exits(4, undo(creation))).contains("Undo that write first");
+        ok("rollback " + added);
+        ok("settings env " + environment + " --approvals 1");
+        assertThat(exits(1, undo(creation))).contains("--submit");
+
+        assertThat(ok(undo(creation) + " --emergency -m incident")).contains(": delete");
+
+        assertThat(listUndone()).contains(creation);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log.properties", "log.conf"})
+    void placeholderThatLosesItsDefinition_isAWarning(String name) throws Exception {
+        String log = environment + "/orders/" + name;
+        put(log, "a=1\n");
+        put(log, "base=/var\nsize=3\nmode=x\na=1\n");
+        long write = findNewest();
+        put(log, "base=/var\nsize=3\nmode=x\na=${base} ${size} ${mode:y} ${never}\n");
+
+        for (String options : List.of(" --dry-run", ""))
+            assertThat(node.cli().run("", (undo(write) + options).split(" ")).toString())
+                    .containsOnlyOnce("undefined")
+                    .contains("${base} undefined");
+    }
+
     @ParameterizedTest
     @CsvSource({"bad, checked", "9, checked", "bad, atomic", "9, atomic"})
     void undoThatFails_marksNothing(String earlier, String strategy) throws Exception {

@@ -44,7 +44,7 @@ final class UndoModel {
         return Set.of(step.app()).containsAll(last.apps) ? undo(step, last) : Outcome.REACHES_OTHERS;
     }
 
-    /** Reverses all keys of a write, unless one of them has changed since. */
+    /** Reverses the keys of a write that are not back yet, unless one of them has a third value. */
     Outcome undo(Step step, Write write) {
         if (write.state == Write.State.IN_PROGRESS) return writes.stop(write);
         if (step.kind() == StepKind.UNDO_REQUEST
@@ -55,20 +55,30 @@ final class UndoModel {
             return writes.release(new Write(step, Set.of(), Map.of(), layers.snapshot()), false);
         if (!write.isReleased() || write.apps.isEmpty()) return Outcome.NOTHING_TO_DO;
 
-        if (!layers.declared.has(write.changes)
-                && !writes.allow(
-                        "a rollback is undone although its value is only a tuned one",
-                        write.step.kind().rollsBack() && layers.stable().has(write.changes)))
-            return Outcome.CHANGED_SINCE;
+        Map<Key, Integer> values = new EnumMap<>(write.reverse(write.apps));
+        Set<App> apps = EnumSet.copyOf(write.apps);
+        for (Key key : write.changes.keySet()) {
+            Map<Key, Integer> written = Map.of(key, Objects.requireNonNull(write.changes.get(key)));
+            if (layers.declared.has(written)
+                    || writes.allow(
+                            "a rollback is undone although its value is only a tuned one",
+                            write.step.kind().rollsBack() && layers.stable().has(written))) continue;
+            if (!values.remove(key, layers.declared.get(key))) return Outcome.CHANGED_SINCE;
+            if (key.app.keys().stream().noneMatch(values::containsKey)) apps.remove(key.app);
+        }
+        if (apps.isEmpty()) return Outcome.CHANGED_SINCE;
 
-        Write undo = writes.plan(step, write.apps, write.reverse(write.apps), writes.observed.stableOrder(layers));
+        Write undo = writes.plan(step, apps, values, writes.observed.stableOrder(layers));
         if (undo.changes.isEmpty() && writes.mayRefuse("a rollback that changes no value"))
             return Outcome.NOTHING_TO_DO;
         if (step.kind() == StepKind.UNDO_ROLLOUT
                 && !writes.listHolding(undo).isEmpty()
                 && writes.mayRefuse("the rollback of a rollout whose keys another one holds"))
             return Outcome.HELD_BY_ROLLOUT;
-        boolean last = write.apps.stream().allMatch(app -> reversesLastWrite(undo, app));
+        boolean last = apps.stream()
+                .allMatch(app -> reversesLastWrite(undo, app)
+                        && values.keySet()
+                                .containsAll(write.reverse(Set.of(app)).keySet()));
         Outcome outcome = release(undo, last, List.of());
         if (outcome.succeeds) {
             writes.order.undo(write);

@@ -572,7 +572,7 @@ export const en = {
   fedBySource: (source: string, path: string) =>
     `This file was applied from ${path} in ${source}. The next "attune apply" from there overwrites edits that are made here, except rollbacks and emergency releases.`,
   rollbackKept: (keys: string) =>
-    `A rollback has changed ${keys}. Pipelines stop at this file until their source has the same value.`,
+    `A rollback has changed ${keys}. Pipelines stop at this file until their source reverts that edit too.`,
   emergencyKept: (keys: string) =>
     `An emergency release has changed ${keys}. Pipelines stop at this file until their source has the same value.`,
   overlayReplaces: "An overlay replaces the whole default file, and starts as a copy of it.",

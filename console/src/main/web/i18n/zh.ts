@@ -551,7 +551,7 @@ export const zh: Words = {
   closeRequestEffect: "申请将被关闭，不会发布任何内容。",
   fedBySource: (source: string, path: string) =>
     `此文件同步自 ${source} 的 ${path}。下次从该来源运行 attune apply 会覆盖在此处所做的修改，回滚和紧急发布除外。`,
-  rollbackKept: (keys: string) => `回滚修改了 ${keys}。在来源中的值一致之前，流水线会停在此文件。`,
+  rollbackKept: (keys: string) => `回滚修改了 ${keys}。在来源撤销该修改之前，流水线会停在此文件。`,
   emergencyKept: (keys: string) => `紧急发布修改了 ${keys}。在来源中的值一致之前，流水线会停在此文件。`,
   overlayReplaces: "集群配置会替换整个默认文件，初始内容为默认文件的副本。",
   copySecrets: "同时将密文的值复制到其他环境",

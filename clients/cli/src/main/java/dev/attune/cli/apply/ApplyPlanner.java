@@ -243,7 +243,11 @@ public final class ApplyPlanner {
     }
 
     private @Nullable List<String> findAllowedUndos(String path) {
-        return emergencies.contains(path) ? ApiValues.emptyToNull(undoEmergency) : null;
+        // A new file may be a protected one of its application, renamed.
+        String application = path.substring(0, path.indexOf('/') + 1);
+        return !undoEmergency.isEmpty() && emergencies.stream().anyMatch(each -> each.startsWith(application))
+                ? undoEmergency
+                : null;
     }
 
     private void planDeletions(Map<String, ManagedPath> absent, PruneRule prune)

@@ -109,6 +109,9 @@ public record CompatibilityLevel(int number) {
                 6,
                 "rollback FILE refuses to change another application, to empty its own, to undo a rollback or to skip a refused write."),
         UNDOS_RESTART(6, "The rollback of a release with --restart restarts instances too."),
+        STOPPED_EDITS_STAY(
+                6,
+                "apply and promote refuse any part of an aborted or rolled-back edit, also in lists, text and renamed files, and accept other values."),
         EVERY_PROBLEM_COUNTS(
                 6,
                 "attune cluster doctor also fails for problems of applications, channels, rollouts and background tasks."),

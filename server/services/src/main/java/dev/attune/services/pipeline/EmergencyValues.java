@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values that emergency releases and rollbacks gave one file, and that its source has not had since. A pipeline must not undo them by
- * accident. A value counts only while it is current or declared, so any other write except tuning ends its protection.
+ * accident. A value counts only while it is current or declared, so any other write except tuning ends its protection. From level 6 on,
+ * rollbacks add no values: {@link StoppedEdits} blocks what they took back.
  *
  * @param deleter the author of the last such write if it deleted the file; otherwise null
  * @param revision the revision of the stored record; 0 for none
@@ -138,6 +139,9 @@ public record EmergencyValues(
         if (emergency && edit instanceof FileEdit.EditKeys named) changed = addNamedKeys(changed, named.keys(), after);
         if (changed.isEmpty()) return Optional.empty();
         if (!emergency && changed.size() * batch.edits().size() > ROLLBACK_KEYS_MAX) changed = List.of(file.file());
+        if (rollback
+                && snapshot.view().store().compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY))
+            changed = List.of();
         String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
         // An earlier value of the same key stays, because the instances may yet refuse this release.
         List<Entry> entries = snapshot.view().get(key(file)).stream()

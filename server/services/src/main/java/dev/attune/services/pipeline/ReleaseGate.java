@@ -332,6 +332,8 @@ public final class ReleaseGate {
                             new PlannedWrites.Move(edit.file(), each.snapshot().current(), file));
                     conditions.addAll(file.transaction().compares());
                     operations.addAll(file.transaction().then());
+                    StoppedWrite.planRecord(edit, moves.get(moves.size() - 1), plan.batch())
+                            .ifPresent(operations::add);
                     conditions.addAll(each.resolved().tuning().record().compares());
                     operations.addAll(each.resolved().tuning().record().operations());
                 } catch (AttuneException e) {

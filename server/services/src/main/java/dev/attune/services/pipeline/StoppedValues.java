@@ -5,8 +5,6 @@ import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.format.Format;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
-import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
@@ -14,7 +12,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
-import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -39,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values that stopped rollouts and writes would have given one file. Its source may still have them, and a pipeline must not release them
- * again by accident. They are stored as digests, because retention may delete their releases.
+ * again by accident. They are stored as digests, and only below level 6, where {@link StoppedEdits} merely warns.
  *
  * @param stops newest first
  * @param revision the revision of the stored record; 0 for none
@@ -92,7 +89,7 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
     }
 
     /** Returns the writes that record the values of rollouts, for the transaction that stops them. Blocks. */
-    public static List<Operation> planRecords(StoreView view, List<RolloutRecord> stopped, StopCause cause) {
+    static List<Operation> planRecords(StoreView view, List<RolloutRecord> stopped, StopCause cause) {
         int files =
                 stopped.stream().mapToInt(each -> each.plan().files().size()).sum();
         int bytesMax = Math.min(FILE_BYTES_MAX, TRANSACTION_BYTES_MAX / Math.max(1, files));
@@ -116,16 +113,8 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
 
     private static Optional<Stop> describe(
             StoreView view, RolloutRecord rollout, StopCause cause, FileMove planned, int bytesMax) {
-        Coordinate file = planned.file();
-        // The trial of a policy comes from no source.
-        if (planned.before() == planned.after()
-                || readRelease(view, file, planned.after())
-                        .filter(each -> each.release().kind() == ReleaseKind.TUNING)
-                        .isPresent()) return Optional.empty();
-        FileMove move = view.get(FileKeys.pointer(file))
-                .flatMap(stored -> Pointer.decode(stored).findLock(rollout.number()))
-                .map(lock -> new FileMove(file, lock.former(), lock.release()))
-                .orElse(planned);
+        FileMove move = StoppedWrite.findMove(view, rollout, planned).orElse(null);
+        if (move == null) return Optional.empty();
         Map<String, String> digests = new TreeMap<>();
         int bytes = 0;
         for (Map.Entry<String, String> each : digestChanges(view, move).entrySet()) {
@@ -141,13 +130,14 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
 
     private static Map<String, String> digestChanges(StoreView view, FileMove move) {
         String name = move.file().file();
-        StoredRelease next = readRelease(view, move.file(), move.after()).orElse(null);
+        StoredRelease next =
+                StoppedWrite.readRelease(view, move.file(), move.after()).orElse(null);
         if (next == null) return Map.of(name, "");
         Map<String, String> whole = Map.of(name, digest(next.release().text()));
         try {
             Map<String, String> after =
                     digestKeys(name, next.formatOf(name), next.release().text());
-            Map<String, String> before = readRelease(view, move.file(), move.before())
+            Map<String, String> before = StoppedWrite.readRelease(view, move.file(), move.before())
                     .map(each ->
                             digestKeys(name, each.formatOf(name), each.release().text()))
                     .orElse(Map.of());
@@ -159,12 +149,6 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
             // An abort must work even if the node has no memory left for parsing.
             return whole;
         }
-    }
-
-    private static Optional<StoredRelease> readRelease(StoreView view, Coordinate file, long number) {
-        return number == 0
-                ? Optional.empty()
-                : view.get(FileKeys.release(file, number)).map(StoredRelease::decode);
     }
 
     /** A list is one key, whose digest covers all its elements. */

@@ -36,7 +36,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.RolloutScanner;
 import dev.attune.services.outcomes.WriteResults;
-import dev.attune.services.pipeline.StoppedValues;
+import dev.attune.services.pipeline.StoppedWrite;
 import dev.attune.store.StagedTxn;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -171,7 +171,7 @@ final class TransitionWriter {
             records.addAll(new Transactions(reads)
                     .read(
                             ReadLevel.atLeast(rollout.recordRevision()),
-                            view -> StoppedValues.planRecords(view, List.of(next), cause)));
+                            view -> StoppedWrite.planRecords(view, List.of(next), cause)));
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);

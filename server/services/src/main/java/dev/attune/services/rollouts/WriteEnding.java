@@ -24,7 +24,7 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.services.pipeline.StoppedValues;
+import dev.attune.services.pipeline.StoppedWrite;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -80,8 +80,8 @@ final class WriteEnding {
         ChangeCompletion.planReopening(view, record).ifPresent(parts::add);
         if (failure.isPresent()) {
             parts.add(recordEnd("rollout", record));
-            parts.add(new Transition.Part(
-                    List.of(), StoppedValues.planRecords(view, List.of(record), StopCause.FAILURE)));
+            parts.add(
+                    new Transition.Part(List.of(), StoppedWrite.planRecords(view, List.of(record), StopCause.FAILURE)));
         }
         return join(parts);
     }
@@ -125,7 +125,7 @@ final class WriteEnding {
             parts.add(planEnd(stored, ended, plan.metadata().author()));
             if (!running.phase().isUndo()) stopped.add(ended);
         }
-        parts.add(new Transition.Part(List.of(), StoppedValues.planRecords(view, stopped, StopCause.PERSON)));
+        parts.add(new Transition.Part(List.of(), StoppedWrite.planRecords(view, stopped, StopCause.PERSON)));
         Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
         writes.moves().forEach(each -> urgent.put(each.file(), each));
         for (Coordinate file : files) {

@@ -31,6 +31,7 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
@@ -48,6 +49,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.StoppedEdits;
 import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
@@ -55,6 +57,7 @@ import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,9 +121,12 @@ public final class ApplyService {
         return new SourceState(
                 files,
                 tracked.stream().map(SourceChanges.Tracked::id).toList(),
-                Stream.concat(
-                                EmergencyValues.list(store, source.environment(), ReadLevel.STALE).keySet().stream(),
-                                StoppedValues.listFiles(store, source.environment()).stream())
+                Stream.of(
+                                EmergencyValues.list(store, source.environment(), ReadLevel.STALE)
+                                        .keySet(),
+                                StoppedValues.listFiles(store, source.environment()),
+                                readStopped(caller, source.environment()).listFiles())
+                        .flatMap(Collection::stream)
                         .distinct()
                         .filter(file -> caller.rights().allows(Verb.READ, file))
                         .map(file -> file.application() + "/" + file.cluster() + "/" + file.file())
@@ -149,7 +155,15 @@ public final class ApplyService {
                 ApiValues.emptyToNull(managed.source()),
                 ApiValues.emptyToNull(managed.origin()),
                 listKeys(entries, false),
-                listKeys(entries, true));
+                Stream.concat(
+                                listKeys(entries, true).stream(),
+                                readStopped(caller, file.environment()).listRolledBack(file).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private StoppedEdits readStopped(Principal caller, String environment) {
+        return new StoppedEdits(store, environment, ReadLevel.STALE, caller.rights());
     }
 
     private static List<String> listKeys(List<EmergencyValues.Entry> entries, boolean rollback) {
@@ -176,6 +190,7 @@ public final class ApplyService {
                             .withRollouts(preparer.describeRollouts(file));
                 })
                 .toList();
+        warnings.addAll(RequestWarnings.drain());
         return new DriftResponse(files, ApiValues.emptyToNull(warnings));
     }
 
@@ -387,6 +402,8 @@ public final class ApplyService {
         for (Coordinate file : StoppedValues.listFiles(store, source.environment()))
             if (origins.getOrDefault(file, Optional.empty()).isPresent())
                 StoppedValues.read(store, file).forget(store);
+        StoppedEdits stopped = readStopped(caller, source.environment());
+        update.adopt().forEach(each -> stopped.forget(source.file(each.path())));
         return new WithdrawnChanges(withdrawn);
     }
 

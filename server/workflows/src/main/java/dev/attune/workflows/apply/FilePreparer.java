@@ -34,6 +34,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.StoppedEdits;
 import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
@@ -68,6 +69,7 @@ final class FilePreparer {
     private final String from;
     private final Map<Coordinate, EmergencyValues> emergencies;
     private final Map<Coordinate, StoppedValues> stopped = new HashMap<>();
+    private final StoppedEdits stoppedEdits;
     private final SourceRollouts rollouts;
     // The rollouts that deliver the values of each prepared file.
     private final Map<Coordinate, Set<Long>> continuing = new HashMap<>();
@@ -93,6 +95,7 @@ final class FilePreparer {
         this.caller = caller;
         this.source = source;
         this.emergencies = EmergencyValues.list(reads, source.environment(), level);
+        this.stoppedEdits = new StoppedEdits(reads, source.environment(), level, caller.rights());
         this.from = from == null ? source.environment() : FileRequests.name("from", from);
     }
 
@@ -324,35 +327,38 @@ final class FilePreparer {
 
     private PreparedFile.Effects findEffectsOfDeletion(PreparedFile file, Format format) {
         if (!file.source().equals(source.name())) return PreparedFile.Effects.NONE;
-        return new PreparedFile.Effects(
-                checkStopped(file, format).map(WarningCode.STOPPED_VALUE::with).stream()
-                        .toList(),
-                List.of(),
-                List.of());
+        return new PreparedFile.Effects(checkProtection(file, format), List.of(), List.of());
     }
 
     /** Fails if the content undoes an emergency release or repeats a stopped value without permission. A file without an origin is only being validated. */
     private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
         List<CodedWarning> warnings = new ArrayList<>();
-        // A stopped value is named first, because it is the likely cause of the rollback.
-        if (file.desired().origin() != null)
-            checkStopped(file, format).map(WarningCode.STOPPED_VALUE::with).ifPresent(warnings::add);
-        EmergencyValues emergency = emergencies.get(file.file());
-        if (emergency != null && file.desired().origin() != null)
-            emergency
-                    .checkUndo(
-                            format,
-                            file.base() == 0 ? null : file.current(),
-                            file.content(),
-                            ApiValues.orEmpty(file.desired().undoEmergency()),
-                            pipeline.compatibilityLevel())
-                    .map(WarningCode.EMERGENCY_UNDONE::with)
-                    .ifPresent(warnings::add);
+        if (file.desired().origin() != null) warnings.addAll(checkProtection(file, format));
         transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add(WarningCode.SECRET_COPIED.with(
                     "copies secrets of " + from + ": " + String.join(", ", transfer.copied())));
         return PreparedFile.Effects.of(warnings, transfer);
+    }
+
+    private List<CodedWarning> checkProtection(PreparedFile file, Format format) {
+        Bytes current = file.base() == 0 ? null : file.current();
+        Bytes next = file.state() == DriftState.DELETED ? null : file.content();
+        List<String> overrides = ApiValues.orEmpty(file.desired().undoEmergency());
+        var write = new StoppedEdits.Candidate(
+                file.file(), format, current, next, file.secrets().toAliases());
+        return stoppedEdits.check(write, overrides, () -> {
+            List<CodedWarning> warnings = new ArrayList<>();
+            // A stopped value is named first, because it is the likely cause of the rollback.
+            checkStopped(file, format).map(WarningCode.STOPPED_VALUE::with).ifPresent(warnings::add);
+            EmergencyValues emergency = emergencies.get(file.file());
+            if (emergency != null && next != null)
+                emergency
+                        .checkUndo(format, current, next, overrides, pipeline.compatibilityLevel())
+                        .map(WarningCode.EMERGENCY_UNDONE::with)
+                        .ifPresent(warnings::add);
+            return warnings;
+        });
     }
 
     private Optional<String> checkStopped(PreparedFile file, Format format) {
@@ -377,6 +383,7 @@ final class FilePreparer {
 
     /** Forgets the stopped values of a submitted file, and the emergency values that the source has too. */
     void endProtection(PreparedFile file) {
+        stoppedEdits.forget(file.file());
         StoppedValues values = stopped.get(file.file());
         if (values != null) values.forget(reads);
         EmergencyValues emergency = emergencies.get(file.file());

@@ -8,11 +8,11 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.SecretAliases;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -88,7 +88,7 @@ final class SecretMatcher {
         givenEncrypted.removeAll(supplied);
         Map<Bytes, Deque<String>> byPlaintext = new HashMap<>();
         for (String each : ciphertexts(stored))
-            if (!givenEncrypted.contains(each) && (wasSupplied(each) || !Secrets.isMasked(file, each, caller.rights())))
+            if (!givenEncrypted.contains(each) && mayCompare(each))
                 decrypt(each).ifPresent(plaintext -> byPlaintext
                         .computeIfAbsent(plaintext, key -> new ArrayDeque<>())
                         .add(each));
@@ -124,12 +124,17 @@ final class SecretMatcher {
         return suppliedEarlier.contains(ManagedFile.fingerprint(ciphertext));
     }
 
+    SecretAliases toAliases() {
+        return new SecretAliases(
+                supplied(), each -> supplied.contains(each) || mayCompare(each) ? decrypt(each) : Optional.empty());
+    }
+
+    private boolean mayCompare(String stored) {
+        return wasSupplied(stored) || !Secrets.isMasked(file, stored, caller.rights());
+    }
+
+    /** A value that cannot be decrypted is replaced, which repairs it. */
     private Optional<Bytes> decrypt(String ciphertext) {
-        try {
-            return Optional.of(secrets.revealContent(file, Format.TEXT, Bytes.utf8(ciphertext), null));
-        } catch (AttuneException e) {
-            // A value that cannot be decrypted is replaced, which repairs it.
-            return Optional.empty();
-        }
+        return SecretAliases.decrypt(secrets, file, ciphertext);
     }
 }

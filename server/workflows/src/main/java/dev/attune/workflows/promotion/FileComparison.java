@@ -34,9 +34,9 @@ import dev.attune.services.files.FileView;
 import dev.attune.services.files.ReleaseDiff;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.memory.NodeLimits;
-import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.pipeline.StoppedValues;
+import dev.attune.services.pipeline.SecretAliases;
+import dev.attune.services.pipeline.StoppedEdits;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.workflows.promotion.FilePairReader.Side;
@@ -44,7 +44,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -209,8 +211,7 @@ final class FileComparison {
      *
      * @param namesFile whether the source of the request is this one file
      * @param copySecrets whether the values of secrets are copied although no key names them
-     * @param emergency the protected values of the target; null for none
-     * @param undoEmergency the keys whose protected or stopped values may be overridden
+     * @param protection returns the warnings of a write, or refuses it
      * @param rollingOut the keys that a rollout of an earlier run delivers
      */
     record Selection(
@@ -218,9 +219,7 @@ final class FileComparison {
             boolean prune,
             boolean namesFile,
             boolean copySecrets,
-            @Nullable EmergencyValues emergency,
-            StoppedValues stopped,
-            List<String> undoEmergency,
+            Function<StoppedEdits.Candidate, List<CodedWarning>> protection,
             CompatibilityLevel level,
             KeySet rollingOut) {}
 
@@ -294,28 +293,13 @@ final class FileComparison {
                 && !content.bytes().equals(current)) return skipFile(true, selection);
         FileEdit.PutEncrypted put =
                 encryptForTarget(content.format(), transfer.content(), planSettings(content, selection));
-        List<CodedWarning> warnings = new ArrayList<>();
-        selection
-                .stopped
-                .checkRepeat(
-                        content.format(),
-                        to == null ? null : current,
-                        put.content(),
-                        selection.undoEmergency,
-                        selection.level)
-                .map(WarningCode.STOPPED_VALUE::with)
-                .ifPresent(warnings::add);
-        if (selection.emergency != null)
-            selection
-                    .emergency
-                    .checkUndo(
-                            content.format(),
-                            to == null ? null : current,
-                            put.content(),
-                            selection.undoEmergency,
-                            selection.level)
-                    .map(WarningCode.EMERGENCY_UNDONE::with)
-                    .ifPresent(warnings::add);
+        SecretAliases aliases = new SecretAliases(
+                put.suppliedSecrets(),
+                each -> Secrets.isMasked(target.file(), each, permissions)
+                        ? Optional.empty()
+                        : SecretAliases.decrypt(secrets, target.file(), each));
+        List<CodedWarning> warnings = new ArrayList<>(selection.protection.apply(new StoppedEdits.Candidate(
+                target.file(), content.format(), to == null ? null : current, put.content(), aliases)));
         transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add(WarningCode.SECRET_COPIED.with(

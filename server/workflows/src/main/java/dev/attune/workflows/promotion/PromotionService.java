@@ -9,6 +9,7 @@ import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.Change;
 import dev.attune.config.format.Format;
@@ -36,6 +37,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.StoppedEdits;
 import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
@@ -55,6 +57,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Compares two environments and promotes their differences as one change request. Thread-safe; blocks. */
@@ -128,12 +131,52 @@ public final class PromotionService {
                 file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
                 rollout -> contradicts(caller, scope, request, rollout));
         if (releases(request)) earlier.stopObsolete(caller);
-        PromotionPlan plan = plan(caller, scope, request, emergencies, earlier);
+        StoppedEdits stopped = new StoppedEdits(store, environment, ReadLevel.STALE, caller.rights());
+        List<String> overrides = orEmpty(request.undoEmergency());
+        PromotionPlan plan = plan(
+                caller,
+                scope,
+                request,
+                write -> stopped.check(
+                        write, overrides, () -> checkValues(write, emergencies.get(write.file()), overrides)),
+                earlier);
         if (!"dry-run".equals(request.mode())) {
             emergencies.values().forEach(each -> settle(caller, scope, each));
             StoppedValues.listFiles(store, environment).forEach(each -> forgetStopped(caller, scope, each));
         }
-        return execute(caller, plan, request);
+        Delivered<PromoteResponse> response = execute(caller, plan, request);
+        if (!"dry-run".equals(request.mode()))
+            stopped.listFiles().forEach(each -> forgetEdits(caller, scope, stopped, each));
+        return response;
+    }
+
+    private List<CodedWarning> checkValues(
+            StoppedEdits.Candidate write, @Nullable EmergencyValues emergency, List<String> overrides) {
+        CompatibilityLevel level = pipeline.compatibilityLevel();
+        Bytes next = Objects.requireNonNull(write.next());
+        List<CodedWarning> warnings = new ArrayList<>();
+        StoppedValues.read(store, write.file())
+                .checkRepeat(write.format(), write.current(), next, overrides, level)
+                .map(WarningCode.STOPPED_VALUE::with)
+                .ifPresent(warnings::add);
+        if (emergency != null)
+            emergency
+                    .checkUndo(write.format(), write.current(), next, overrides, level)
+                    .map(WarningCode.EMERGENCY_UNDONE::with)
+                    .ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private void forgetEdits(Principal caller, PromotionScope scope, StoppedEdits stopped, Coordinate file) {
+        if (!mayPromote(caller, scope, file)) return;
+        Bytes current = reader.findCurrent(caller, file)
+                .map(view -> view.release().text())
+                .orElse(null);
+        FileView source = reader.findCurrent(caller, scope.toSource(file)).orElse(null);
+        if (source != null)
+            stopped.forgetUnlessIn(
+                    file, source.format(), current, source.release().text());
+        else if (current == null) stopped.forget(file);
     }
 
     private static boolean releases(PromoteRequest request) {
@@ -159,8 +202,7 @@ public final class PromotionService {
                 secrets,
                 caller.rights());
         if (comparison.kind() == DifferenceKind.EQUAL) return false;
-        FileEdit.PutEncrypted put = planFile(
-                        comparison, file, select(request, null, StoppedValues.decode(file, null), KeySet.NONE))
+        FileEdit.PutEncrypted put = planFile(comparison, file, select(request, write -> List.of(), KeySet.NONE))
                 .put();
         return put != null && !rollout.agreesWith(source.format(), put.content());
     }
@@ -169,7 +211,7 @@ public final class PromotionService {
             Principal caller,
             PromotionScope scope,
             PromoteRequest request,
-            Map<Coordinate, EmergencyValues> emergencies,
+            Function<StoppedEdits.Candidate, List<CodedWarning>> protection,
             EarlierRollouts earlier) {
         Set<String> unmatched = new LinkedHashSet<>(orEmpty(request.keys()));
         List<FileComparison.Plan> plans = new ArrayList<>();
@@ -186,8 +228,7 @@ public final class PromotionService {
                     target.file(),
                     select(
                             request,
-                            emergencies.get(target.file()),
-                            StoppedValues.read(store, target.file()),
+                            protection,
                             mergesIntoRollouts(request) ? earlier.findKeys(target.file()) : KeySet.NONE));
             if (plan.put() != null) {
                 caller.require(target.file(), Verb.EDIT);
@@ -237,16 +278,16 @@ public final class PromotionService {
     }
 
     private FileComparison.Selection select(
-            PromoteRequest request, @Nullable EmergencyValues emergency, StoppedValues stopped, KeySet rollingOut) {
+            PromoteRequest request,
+            Function<StoppedEdits.Candidate, List<CodedWarning>> protection,
+            KeySet rollingOut) {
         CompatibilityLevel level = pipeline.compatibilityLevel();
         return new FileComparison.Selection(
                 new KeyPatterns(orEmpty(request.keys())),
                 Boolean.TRUE.equals(request.prune()),
                 !orEmpty(request.file()).isEmpty(),
                 Boolean.TRUE.equals(request.copySecrets()) || !level.enables(CompatibilityLevel.Behavior.SECRETS_STAY),
-                emergency,
-                stopped,
-                orEmpty(request.undoEmergency()),
+                protection,
                 level,
                 rollingOut);
     }

@@ -241,7 +241,7 @@ final class IncidentTest extends SharedNodeFixture {
         ok("change release f " + id);
         ok("change rollback f " + id);
         // This finds that the source lacks the file too.
-        put("g/shop/other.properties", "a=1\n");
+        put("g/shop/other.properties", "b=1\n");
         ok("promote g f");
         ok("settings env f --approvals 1");
         InProcessCli developer = node.as("fred", "publisher");

@@ -20,6 +20,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.ChangeRoutes;
@@ -48,6 +49,8 @@ import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.history.UndoRoutes;
 import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.promotion.PromotionRoutes;
+import dev.attune.workflows.promotion.PromotionService;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -136,6 +139,8 @@ final class InMemoryNode {
                         audit,
                         parts.service()))
                 .mount(routes);
+        new PromotionRoutes(new PromotionService(store, files, settings, changes, secrets, audit, parts.service()))
+                .mount(routes);
         int level = CompatibilityLevel.NEWEST.number();
         routes.add(Route.get(
                 "/api/v1/cluster/level",
@@ -206,6 +211,16 @@ final class InMemoryNode {
     Pointer readPointer(App app) {
         return Pointer.decode(
                 store.one(FileKeys.pointer(locate(app)), ReadLevel.LINEARIZABLE).orElseThrow());
+    }
+
+    /** Returns the release of any file that an instance gets. */
+    Optional<Release> findServed(Instance instance, String name) {
+        Coordinate file = new Coordinate(ENVIRONMENT, instance.app.toString(), "default", name);
+        return store.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE)
+                .map(stored -> Pointer.decode(stored).releaseFor(describe(instance)))
+                .filter(number -> number > 0)
+                .flatMap(number -> store.one(FileKeys.release(file, number), ReadLevel.LINEARIZABLE))
+                .map(stored -> StoredRelease.decode(stored).release());
     }
 
     String readText(App app, long release) {

@@ -34,10 +34,14 @@ final class SequenceRunner implements AutoCloseable {
         source = new SourceFolder(directory);
     }
 
+    InMemoryNode createNode() {
+        return new InMemoryNode(requests, secrets, timer);
+    }
+
     Optional<Difference> run(List<Step> steps, RunStatistics statistics) {
         List<Step> ran = new ArrayList<>();
         try {
-            InMemoryNode node = new InMemoryNode(requests, secrets, timer);
+            InMemoryNode node = createNode();
             source.reset(node, steps.stream().anyMatch(step -> step.kind() == StepKind.RERUN_OLD));
             ProductDriver product = new ProductDriver(node, source);
             if (steps.stream().anyMatch(step -> step.kind() == StepKind.OVERLOAD)) product.addPolicy();

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import picocli.CommandLine;
@@ -88,13 +90,30 @@ final class SourceFolder {
         }
     }
 
+    /** Applies a source that has only this file, and prunes the source's other files. */
+    Response applyOnly(String path, String text, Set<Flag> flags) throws IOException, InterruptedException {
+        Path only = directory.resolve("single");
+        Path file = only.resolve(path);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+        try {
+            return apply(flags::contains, only.toString(), "--prune");
+        } finally {
+            Files.delete(file);
+        }
+    }
+
     Response apply(Step step) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(
-                List.of(InMemoryNode.ENVIRONMENT, folder.toString(), "--no-diff", "-m", step.message()));
-        if (step.has(Flag.STAGED))
+        return apply(step::has, folder.toString(), "-m", step.message());
+    }
+
+    private Response apply(Predicate<Flag> flags, String... more) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(InMemoryNode.ENVIRONMENT, "--no-diff"));
+        arguments.addAll(List.of(more));
+        if (flags.test(Flag.STAGED))
             arguments.addAll(
                     List.of("--strategy=staged", "--stage=1:" + ProductDriver.STAGE_SECONDS, "--guard=default"));
-        if (step.has(Flag.OVERRULE)) arguments.add("--undo-rollback=*");
+        if (flags.test(Flag.OVERRULE)) arguments.add("--undo-rollback=*");
         output.reset();
         apply.parseArgs(arguments.toArray(String[]::new));
         try {

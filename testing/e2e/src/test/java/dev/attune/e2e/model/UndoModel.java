@@ -82,6 +82,7 @@ final class UndoModel {
         Outcome outcome = release(undo, last, List.of());
         if (outcome.succeeds) {
             writes.order.undo(write);
+            undo.apps.forEach(app -> writes.protection.noteStop(write, app));
             write.undoneBy.put(undo, undo.apps);
         }
         return outcome;
@@ -162,6 +163,7 @@ final class UndoModel {
 
     private void markUndone(Write rollback, App app) {
         for (Write write : writes.listReleased(app, rollback.step.target())) {
+            if (write != rollback) writes.protection.noteStop(write, app);
             Set<Key> gone = layers.stable()
                     .diff(layers.stable().with(write.changes), Set.of(app))
                     .keySet();

@@ -3,6 +3,7 @@ package dev.attune.e2e.model;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -32,6 +33,8 @@ final class Write {
 
     /** The files that its command names, changed or not. */
     Set<App> addressed = Set.of();
+    /** The order that it gives the keys. */
+    List<Key> order = List.of();
 
     State state = State.RELEASED;
     /** The number of the step in which it took effect. */

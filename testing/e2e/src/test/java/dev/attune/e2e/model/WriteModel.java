@@ -52,6 +52,7 @@ final class WriteModel {
         for (App app : apps) if (!layers.stable().describe(app).equals(next.describe(app))) changed.add(app);
         Write write = new Write(step, changed, values, layers.snapshot());
         write.addressed = apps;
+        write.order = next.order();
         return write;
     }
 

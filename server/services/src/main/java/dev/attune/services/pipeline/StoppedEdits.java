@@ -1,0 +1,178 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.access.FilePermissions;
+import dev.attune.access.Verb;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.config.diff.StoppedEdit;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.record.Records;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.http.RequestWarnings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.secrets.Secrets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps {@code apply} and {@code promote} from repeating the stopped edits of an environment, as one request sees them. Not thread-safe; blocks. */
+public final class StoppedEdits {
+    private final KeyspaceClient store;
+    private final ReadLevel level;
+    private final FilePermissions permissions;
+    private final Map<Coordinate, List<StoppedWrite>> stops = new LinkedHashMap<>();
+    private final Map<StoppedWrite, Long> revisions = new HashMap<>();
+
+    /**
+     * What a source would write.
+     *
+     * @param current null if the file does not exist
+     * @param next null for a deletion
+     */
+    public record Candidate(
+            Coordinate file, Format format, @Nullable Bytes current, @Nullable Bytes next, SecretAliases secrets) {
+        private @Nullable Document parse(@Nullable Bytes content) {
+            return content == null ? null : Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing());
+        }
+    }
+
+    public StoppedEdits(KeyspaceClient store, String environment, ReadLevel level, FilePermissions permissions) {
+        this.store = store;
+        this.level = level;
+        this.permissions = permissions;
+        for (KeyValue each : store.range(StoppedWrite.all(environment), level))
+            revisions.put(Records.read(each.value(), StoppedWrite.class), each.modRevision());
+        revisions.keySet().stream()
+                .sorted(Comparator.comparing(StoppedWrite::kind)
+                        .thenComparingLong(each -> -revisions.getOrDefault(each, 0L)))
+                .forEach(each -> stops.computeIfAbsent(each.file(), file -> new ArrayList<>())
+                        .add(each));
+    }
+
+    /** Returns the files that have a stopped edit. */
+    public Set<Coordinate> listFiles() {
+        return stops.keySet();
+    }
+
+    /**
+     * Returns the warnings of a write. Fails with {@code FAILED_PRECONDITION} if it repeats a part that no override names.
+     *
+     * @param valueChecks runs the checks of {@link StoppedValues} and {@link EmergencyValues}, which alone decide below level 6
+     */
+    public List<CodedWarning> check(Candidate write, List<String> overrides, Supplier<List<CodedWarning>> valueChecks) {
+        RepeatedParts repeated = find(write);
+        if (repeated.entries().isEmpty()) return valueChecks.get();
+        RepeatedParts blocked = repeated.without(overrides);
+        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY)) {
+            List<CodedWarning> warnings = valueChecks.get();
+            Coordinate file = write.file;
+            if (warnings.isEmpty() || !overrides.isEmpty())
+                blocked.toWarning()
+                        .ifPresent(each -> RequestWarnings.add(
+                                WarningCode.STOPPED_VALUE,
+                                each.about(file.application() + "/" + file.cluster() + "/" + file.file())
+                                        .message()));
+            return warnings;
+        }
+        // While an emergency value is current, its own refusal says what the source must have.
+        blocked.retain(each -> each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
+                .requireNone();
+        List<CodedWarning> warnings = new ArrayList<>(valueChecks.get());
+        blocked.requireNone();
+        repeated.toWarning()
+                .filter(own -> warnings.stream().noneMatch(each -> each.code().equals(own.code())))
+                .ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private RepeatedParts find(Candidate write) {
+        List<StoppedWrite> candidates = new ArrayList<>(stops.getOrDefault(write.file, List.of()));
+        // A new file may be another one of its application, renamed.
+        if (write.current == null)
+            stops.forEach((file, others) -> {
+                if (!file.equals(write.file)
+                        && file.application().equals(write.file.application())
+                        && permissions.allows(Verb.READ, file)) candidates.addAll(others);
+            });
+        List<RepeatedParts.Entry> entries = new ArrayList<>();
+        for (StoppedWrite stop : candidates)
+            entries.addAll(new Transactions(store).read(level, view -> compare(view, stop, write)));
+        return new RepeatedParts(write.file.file(), entries);
+    }
+
+    private static List<RepeatedParts.Entry> compare(StoreView view, StoppedWrite stop, Candidate write) {
+        boolean own = stop.file().equals(write.file);
+        Document current = own ? write.parse(write.current) : readCurrent(view, stop);
+        Document next = write.parse(write.next);
+        List<RepeatedParts.Entry> entries = new ArrayList<>();
+        boolean known = stop.forEachEdit(view, (before, after) -> {
+            StoppedEdit edit = new StoppedEdit(before, after, write.secrets.forEdit(before, after, current));
+            if (own || (next != null && edit.resembles(next)))
+                // A file that was deleted since shows nothing of what the edit removed or moved.
+                edit.findRepeats(current == null ? before : current, next)
+                        .forEach(each -> entries.add(new RepeatedParts.Entry(stop, each, true)));
+        });
+        if (!known && own && (next != null || stop.after() == 0))
+            entries.add(
+                    new RepeatedParts.Entry(stop, new StoppedEdit.Repeat(StoppedEdit.Action.CHANGES, "", ""), false));
+        return entries;
+    }
+
+    private static @Nullable Document readCurrent(StoreView view, StoppedWrite stop) {
+        long number = view.get(FileKeys.pointer(stop.file()))
+                .map(stored -> Pointer.decode(stored).stable())
+                .orElse(0L);
+        return stop.parse(StoppedWrite.readRelease(view, stop.file(), number).orElse(null));
+    }
+
+    /** Returns the keys of a file at which a source with its rolled-back writes would be refused. A secret's value stays on the server. */
+    public List<String> listRolledBack(Coordinate file) {
+        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY)) return List.of();
+        Set<String> names = new TreeSet<>();
+        for (StoppedWrite stop : stops.getOrDefault(file, List.of()))
+            if (stop.kind() == StoppedWrite.Kind.UNDO || stop.kind() == StoppedWrite.Kind.ROLLBACK) {
+                boolean known = new Transactions(store).read(level, view -> {
+                    Document current = readCurrent(view, stop);
+                    return stop.forEachEdit(view, (before, after) -> new StoppedEdit(before, after, Secrets::mask)
+                            .findRepeats(current, after)
+                            .forEach(each -> names.add(each.name(file.file()))));
+                });
+                if (!known) names.add(file.file());
+            }
+        return List.copyOf(names);
+    }
+
+    /** Forgets the edits of a file unless the source of a promotion has one, which a promotion of other keys could still copy. */
+    public void forgetUnlessIn(Coordinate file, Format format, @Nullable Bytes current, Bytes source) {
+        if (find(new Candidate(file, format, current, source, SecretAliases.NONE)).entries().stream()
+                .noneMatch(RepeatedParts.Entry::known)) forget(file);
+    }
+
+    /** Forgets the edits of a file, because the source has given them up or may release them. Those that were stopped during the request stay. */
+    public void forget(Coordinate file) {
+        for (StoppedWrite each : stops.getOrDefault(file, List.of()))
+            store.run(new Operation.Txn(
+                    List.of(Compare.modRevisionIs(each.key(), revisions.getOrDefault(each, 0L))),
+                    List.of(Operation.Delete.of(each.key())),
+                    List.of()));
+    }
+}

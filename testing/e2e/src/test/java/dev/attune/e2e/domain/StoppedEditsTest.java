@@ -1,0 +1,103 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The levels, messages and secrets of stopped edits. {@code StoppedEditModelTest} has the random sequences. */
+final class StoppedEditsTest extends VotingFixture {
+    private String apply(int code, String content, String options) throws IOException {
+        write(environment + "/orders/default/app.properties", content);
+        return exits(code, "apply " + environment + " " + environment + options);
+    }
+
+    private void releaseAndUndo(String good, String bad, String options) throws IOException {
+        apply(0, good, options);
+        apply(0, bad, options);
+        ok("rollback " + file);
+    }
+
+    @Test
+    void level5_keepsItsResults_andWarnsOfWhatLevel6Refuses() throws IOException {
+        ok("cluster level 5");
+        releaseAndUndo("size=10\n", "size=99\n", "");
+        assertThat(apply(2, "size=15\n", "")).contains("the same value in the source");
+        ok("set " + file + " size 12");
+
+        assertThat(apply(0, "size=99\n", " --dry-run --fail-on-warning --accept-warning no-vote"))
+                .containsOnlyOnce("it adds `size=99`");
+        ok("cluster level 6");
+        assertThat(apply(2, "size=99\n", "")).contains("it adds `size=99`", "--undo-rollback size");
+        ok("cluster level 5");
+        assertThat(apply(0, "size=99\n", "")).containsOnlyOnce("it adds `size=99`");
+    }
+
+    @Test
+    void rollbackOfSeveralWrites_stopsEach_andOnlyARealRunEndsThat() throws IOException {
+        ok("cluster level 6");
+        for (int size : List.of(11, 50, 99)) apply(0, "size=" + size + "\n", "");
+        ok("rollback " + file + " 2");
+
+        apply(0, "size=15\n", " --dry-run");
+        apply(2, "size=50\n", "");
+        apply(2, "size=99\n", "");
+        assertThat(rest().sendAsync(
+                                "GET", "/api/v1/envs/" + environment + "/apps/orders/files/app.properties/source", "")
+                        .join()
+                        .body())
+                .contains("\"rollbackKeys\":[\"size\"]");
+        assertThat(apply(0, "size=15\n", "")).doesNotContain("warning");
+        apply(0, "size=99\n", "");
+    }
+
+    @Test
+    void amendedEdit_isRefusedWithItsRemainingLines() throws IOException {
+        ok("cluster level 6");
+        releaseAndUndo("size=10\n", "size=10\nr[0].id=beta\nr[0].uri=dead\n", "");
+        String amended = "size=10\nr[0].id=beta\nr[0].uri=live\n";
+
+        assertThat(apply(2, amended, "")).contains("it adds `r[0].id=beta` (", "--undo-rollback r)");
+        apply(2, amended, " --undo-rollback size");
+        assertThat(apply(0, amended, " --undo-rollback r")).contains("undoes the rollback of r");
+    }
+
+    @Test
+    void valueThatAnEmergencyReplaced_staysOutAfterAThirdValue() throws IOException {
+        ok("cluster level 6");
+        apply(0, "size=99\n", "");
+        ok("set " + file + " size 10 --emergency -m overload");
+        apply(2, "size=11\n", "");
+        ok("set " + file + " size 12");
+
+        assertThat(apply(2, "size=99\n", "")).contains("emergency release of size");
+        apply(0, "size=11\n", "");
+    }
+
+    @Test
+    void secret_isRecognizedAndNotShown_andConfirmsNoGuess() throws IOException {
+        ok("cluster level 6");
+        releaseAndUndo("password={secret}first\n", "password={secret}harmful\n", "");
+        ok("token create guesser --role scoped --grant " + environment + "/*/*:read,edit,release --to guesser.token");
+        String asGuesser = " --token-file " + directory.resolve("guesser.token");
+
+        assertThat(apply(2, "password={secret}harmful\nsize=2\n", ""))
+                .contains("rollback of password")
+                .doesNotContain("harmful", "sealed");
+        assertThat(apply(2, "password={secret}harmful\n", asGuesser))
+                .isEqualTo(apply(2, "password={secret}other\n", asGuesser));
+        apply(0, "password={secret}other\n", "");
+    }
+
+    @Test
+    void purgedEdit_holdsTheFile_andSaysWhy() throws IOException {
+        ok("cluster level 6");
+        releaseAndUndo("size=10\n", "size=10\npassword=exposed\n", "");
+        ok("file purge " + file + " 3 -m leak");
+
+        assertThat(apply(2, "size=11\n", "")).contains("cannot be checked", "--undo-rollback app.properties");
+        apply(0, "size=10\n", "");
+        apply(0, "size=11\n", "");
+    }
+}

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { render } from "preact-render-to-string";
 import { checkPermission, currentUser } from "../../main/web/api/rights";
 import { addEarlierPoints } from "../../main/web/components/metrics";
-import { findGuardLimit } from "../../main/web/pages/rollout/guards";
+import { findGuardLimit, inferReference } from "../../main/web/pages/rollout/guards";
 import { ContentDiff } from "../../main/web/components/difference";
 import { FileStatuses, UnreachableNotices } from "../../main/web/components/instances";
 import { Match } from "../../main/web/frame/finds";
@@ -42,6 +42,18 @@ test("a forbidden button is disabled and names the missing permission", () => {
 test("a table renders one portion of a long list", () => {
   const html = render(<Table rows={[1, 2, 3, 4, 5]} portion={2} columns={[{ cell: String }]} />);
   equal(html.match(/<tr/g)?.length, 2);
+});
+
+test("the latency chart's reference is the one that the verdict used", () => {
+  const points = [
+    { atMillis: 0, canary: 9 },
+    { atMillis: 2000, canary: 3, baseline: 1 },
+  ];
+  const metric = { expression: "http:latency", scale: "ratio", points };
+  deepEqual(
+    inferReference({ guard: "g", verdict: "OK", points: 2, reason: "", change: 0.5, metric }, "1970-01-01T00:00:01Z"),
+    [2],
+  );
 });
 
 test("a guard's chart shows its absolute limit, or else the margin around the baseline", () => {

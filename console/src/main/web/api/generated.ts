@@ -1857,6 +1857,11 @@ export interface components {
             /** @description Why the policy only recommends; empty while it is trusted. */
             tripped?: string;
             goalLost?: boolean;
+            /**
+             * Format: double
+             * @description The share of the time, of about the last day, in which the goal was met.
+             */
+            withinGoal?: number;
             last?: components["schemas"]["PolicyInfoLast"];
             waiting?: components["schemas"]["PolicyInfoWaiting"];
             rollout?: components["schemas"]["PolicyInfoMoving"];
@@ -2510,6 +2515,8 @@ export interface components {
             at: string;
             changed: string;
             applications: components["schemas"]["StageAssessmentApplication"][];
+            /** @description What a stage that passed has not checked. */
+            codedWarnings?: components["schemas"]["CodedWarning"][];
         };
         StageAssessmentApplication: {
             application: string;
@@ -2551,6 +2558,8 @@ export interface components {
             /** @description seconds, share or per-second, if it is known */
             unit?: string;
             points?: components["schemas"]["StageAssessmentPoint"][];
+            /** @description Set if the comparison of routes decided. The points and the limit are then those of its successful requests. */
+            route?: string;
         };
         StageAssessmentPoint: {
             /** Format: int64 */

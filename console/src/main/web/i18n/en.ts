@@ -883,6 +883,8 @@ export const en = {
   baseline: "Baseline",
   tooFewPoints: "Too few data points for a chart.",
   guardNames: { errors: "Errors", latency: "Latency", throughput: "Throughput" },
+  allRoutes: "all routes",
+  successesOf: (route: string) => `Successful requests: ${route}`,
   httpMetrics: {
     "http:errors": "Share of HTTP responses with status 5xx",
     "http:latency": "Mean duration of HTTP requests",

@@ -844,6 +844,8 @@ export const zh: Words = {
   baseline: "基线",
   tooFewPoints: "数据点不足，无法绘图。",
   guardNames: { errors: "错误率", latency: "延迟", throughput: "吞吐量" },
+  allRoutes: "所有路由",
+  successesOf: (route: string) => `成功的请求：${route}`,
   httpMetrics: {
     "http:errors": "HTTP 5xx 响应占比",
     "http:latency": "HTTP 请求平均耗时",

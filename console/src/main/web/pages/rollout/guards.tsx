@@ -3,7 +3,7 @@ import { metricFormat } from "../../components/metrics";
 import { Card, Empty } from "../../ui/card";
 import { Chart } from "../../ui/chart";
 import type { ChartProps, Point } from "../../ui/chart-props";
-import { Pill, type Status } from "../../ui/status";
+import { Notice, Pill, type Status } from "../../ui/status";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
 
@@ -17,6 +17,20 @@ export function verdictStatus(verdict: string): Status {
 export function Guards({ rollout }: { rollout: Rollout }) {
   const latest = rollout.judged?.findLast(({ applications }) => applications.length > 0);
   if (!latest) return null;
+  const warnings = new Set(rollout.judged!.flatMap((stage) => stage.codedWarnings ?? []).map(({ message }) => message));
+  return (
+    <>
+      {[...warnings].map((message) => (
+        <Notice key={message} tone="warning">
+          {localize(message)}
+        </Notice>
+      ))}
+      <GuardCards rollout={rollout} latest={latest} />
+    </>
+  );
+}
+
+function GuardCards({ rollout, latest }: { rollout: Rollout; latest: Judged }) {
   return (
     <div class="columns guards">
       {latest.applications.flatMap((assessment) =>
@@ -83,12 +97,23 @@ export function findGuardLimit(guard: Guard, reference: number[]): ChartProps["l
   };
 }
 
+/** Returns what the latency guard expected of the canaries. It differs from the baseline if they usually do. */
+export function inferReference({ metric, change }: Guard, changed: string): number[] | undefined {
+  if (metric?.expression !== "http:latency" || change === undefined) return undefined;
+  const own = (metric.points ?? [])
+    .filter(({ atMillis }) => atMillis > Date.parse(changed))
+    .flatMap(({ canary }) => canary ?? []);
+  return own.length === 0 ? undefined : own.map((value) => value / (1 + change));
+}
+
 /** Joins the points that the server has stored with the verdict of each stage. */
 function CanaryChart({ stages, application, guard }: { stages: Judged[]; application: string; guard: Guard }) {
-  const { expression, unit } = guard.metric!;
-  const points = stages
+  const { expression, unit, route } = guard.metric!;
+  // The chart of a route brings its own history.
+  const shown = route === undefined ? stages : stages.slice(-1);
+  const points = shown
     .flatMap(({ applications }) => applications.find((each) => each.application === application)?.guards ?? [])
-    .flatMap((each) => (each.guard === guard.guard && each.metric?.points) || [])
+    .flatMap((each) => (each.guard === guard.guard && each.metric?.route === route && each.metric?.points) || [])
     .toSorted((a, b) => a.atMillis - b.atMillis);
   const known = points.filter(({ canary, baseline }) => (canary ?? baseline) !== undefined);
   if (known.length < 2) return <Empty text={t.tooFewPoints} />;
@@ -104,15 +129,21 @@ function CanaryChart({ stages, application, guard }: { stages: Judged[]; applica
   return (
     <>
       {label === expression && <code class="chart-caption block soft">{label}</code>}
+      {route !== undefined && (
+        <small class="chart-caption block soft">{t.successesOf(route === "all routes" ? t.allRoutes : route)}</small>
+      )}
       <Chart
         label={label}
-        since={Math.min(known[0]!.atMillis, Date.parse(stages[0]!.changed))}
+        since={Math.min(known[0]!.atMillis, Date.parse(shown[0]!.changed))}
         until={points.at(-1)!.atMillis}
         format={format}
         series={series}
         height={170}
-        limit={findGuardLimit(guard, baseline.length > 0 ? baseline : earlier)}
-        marks={stages.map(({ changed, stage }) => ({ time: Date.parse(changed), label: t.stage(stage) }))}
+        limit={findGuardLimit(
+          guard,
+          inferReference(guard, stages.at(-1)!.changed) ?? (baseline.length > 0 ? baseline : earlier),
+        )}
+        marks={shown.map(({ changed, stage }) => ({ time: Date.parse(changed), label: t.stage(stage) }))}
       />
     </>
   );

@@ -2,6 +2,7 @@ package dev.attune.api.rollouts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.attune.api.warnings.CodedWarning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,10 @@ public record StageAssessment(
         String reason,
         String at,
         String changed,
-        List<Application> applications) {
+        List<Application> applications,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @JsonPropertyDescription("What a stage that passed has not checked.")
+                @Nullable List<CodedWarning> codedWarnings) {
     /** The result for one application. */
     public record Application(
             String application,
@@ -44,9 +48,13 @@ public record StageAssessment(
             @JsonPropertyDescription("ratio, or plain if the change and the margin are in the metric's unit")
                     String scale,
             @Nullable Double limit,
-            @JsonPropertyDescription("The signed change from the baseline at which the margin ends.") @Nullable Double tolerated,
+            @JsonPropertyDescription("The signed change from the baseline at which the margin ends.") @Nullable
+                    Double tolerated,
             @JsonPropertyDescription("seconds, share or per-second, if it is known") @Nullable String unit,
-            @Nullable List<Point> points) {}
+            @Nullable List<Point> points,
+            @JsonPropertyDescription(
+                            "Set if the comparison of routes decided. The points and the limit are then those of its successful requests.")
+                    @Nullable String route) {}
 
     /** The values of the canaries and the baseline at one time. An unknown value is absent. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

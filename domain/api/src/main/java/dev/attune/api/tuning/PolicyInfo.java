@@ -43,8 +43,11 @@ public record PolicyInfo(
             @Nullable Long decisions,
             @Nullable String value,
             @Nullable String lastGood,
-            @JsonPropertyDescription("Why the policy only recommends; empty while it is trusted.") @Nullable String tripped,
+            @JsonPropertyDescription("Why the policy only recommends; empty while it is trusted.") @Nullable
+                    String tripped,
             @Nullable Boolean goalLost,
+            @JsonPropertyDescription("The share of the time, of about the last day, in which the goal was met.")
+                    @Nullable Double withinGoal,
             @Nullable Last last,
             @Nullable Waiting waiting,
             @Nullable Moving rollout,

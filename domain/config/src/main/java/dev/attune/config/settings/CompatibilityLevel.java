@@ -127,6 +127,9 @@ public record CompatibilityLevel(int number) {
                 "A rollout policy also covers the keys below its patterns, their other spellings, and new shared files and shared profiles. The pattern * covers files without keys."),
         SCHEMAS_MATCH_SPELLINGS(
                 6, "A schema also checks dotted keys, and other spellings such as maxSize for max-size."),
+        GUARDS_COMPARE_ROUTES(
+                6,
+                "HTTP guards compare each route, pause for new redirects, and wait while the fleet is far worse than before the rollout."),
         GUARD_TARGETS_CHECKED(
                 6,
                 "A rollout is refused if the policy in guardsFrom is gone, or if no metric of a PromQL guard exists, however the query is written."),

@@ -60,8 +60,10 @@ final class StageSequence {
                     .map(who -> leaveUndecided("no canary can test the release; " + who));
         Optional<String> untested = stage.judged() ? findUntested() : Optional.empty();
         if (untested.isPresent()) return untested.map(this::leaveUndecided);
-        if (input.elapsedMillis() < stage.minimumMillis() || isCanaryAway()) return Optional.empty();
         VerdictRecord verdict = input.verdict();
+        if (verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.DOUBTFUL)
+            return Optional.of(leaveUndecided("the guards cannot decide: " + verdict.reason()));
+        if (input.elapsedMillis() < stage.minimumMillis() || isCanaryAway()) return Optional.empty();
         boolean passed = verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED;
         if (!stage.judged() || passed) return Optional.of(enterNext());
         return overdue ? Optional.of(leaveUndecided("no verdict on stage " + number + " in time")) : Optional.empty();

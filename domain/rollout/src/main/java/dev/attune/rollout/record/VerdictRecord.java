@@ -11,7 +11,11 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
     public enum Judgement {
         UNDECIDED,
         PASSED,
-        FAILED
+        FAILED,
+        /** Undecided, with harm that may have another cause. Stored only from compatibility level 6 on, like the next one. */
+        HELD,
+        /** More data cannot decide, so the stage does not wait for its deadline. */
+        DOUBTFUL
     }
 
     public VerdictRecord {

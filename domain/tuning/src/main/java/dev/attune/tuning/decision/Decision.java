@@ -73,6 +73,11 @@ public record Decision(
         return measureExcess() <= 0;
     }
 
+    /** Returns whether the policy has a goal, and its metric is known. */
+    public boolean measuresGoal() {
+        return !Double.isNaN(measureExcess());
+    }
+
     /** Returns whether the goal is missed, and something other than its own pace keeps an acting policy from changing the key. */
     public boolean isKeptFromGoal() {
         RefusalReason refusal = guards.refusal();

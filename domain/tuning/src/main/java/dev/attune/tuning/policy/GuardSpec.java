@@ -30,6 +30,11 @@ public sealed interface GuardSpec {
         return guard().critical() || (hasLimit && result.verdict() == Verdict.FAST_FAIL);
     }
 
+    /** Returns whether this is a guard of HTTP latency with a limit, which version f659d3f1 cannot read. */
+    default boolean limitsLatency() {
+        return this instanceof Http http && http.aspect() == Http.Aspect.LATENCY && !Double.isNaN(guard().limit());
+    }
+
     /** A numeric expression that is evaluated on each instance. */
     record Level(Guard guard, Expression expression) implements GuardSpec {}
 

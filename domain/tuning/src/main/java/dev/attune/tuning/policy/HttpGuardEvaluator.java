@@ -40,12 +40,16 @@ record HttpGuardEvaluator(
         Disturbances disturbances) {
     private static final int STEPS_BEFORE = 18;
     private static final int STEPS_LATEST = 3;
+    private static final int STEPS_OF_LIMIT = 6;
     private static final int STEPS_AFTER_MAX = 90;
     /** The level of one test at the margin. A harmless release is a whole margin away from it. */
     private static final double ALPHA = 0.005;
 
     /** From this many points on, an estimate within the margin passes even if it is uncertain. */
     private static final int POINTS_ENOUGH = 18;
+
+    /** Until then, canaries that are getting faster again may be refilling a cache or a pool. */
+    private static final int POINTS_OF_WARM_UP = 12;
 
     /** Independent of the metric step, because a healthy process can pause for seconds. */
     private static final long STALL_MILLIS = 20_000;
@@ -64,11 +68,34 @@ record HttpGuardEvaluator(
     private static final double EXPECTED_MIN = 20;
 
     GuardVerdict evaluate(GuardSpec.Http spec, HttpMetrics metrics) {
-        if (spec.aspect() == GuardSpec.Http.Aspect.LATENCY) return evaluateLatency(spec.guard(), metrics);
+        if (spec.aspect() == GuardSpec.Http.Aspect.LATENCY)
+            return checkLimit(spec, metrics).orElseGet(() -> evaluateLatency(spec.guard(), metrics));
         GuardVerdict throughput = evaluateThroughput(spec.guard(), metrics);
+        if (metrics.byRoute()) return throughput;
         return findRejections(spec.guard(), metrics)
                 .filter(each -> each.verdict().compareTo(throughput.verdict()) > 0)
                 .orElse(throughput);
+    }
+
+    /** Returns a verdict if the mean duration of the canaries' latest minute is past the guard's limit. */
+    Optional<GuardVerdict> checkLimit(GuardSpec spec, HttpMetrics metrics) {
+        long[] minute = newest(endsAfter(), STEPS_OF_LIMIT);
+        if (!spec.limitsLatency() || minute.length < STEPS_LATEST) return Optional.empty();
+        StepTotals seconds = query.totals(metrics.seconds());
+        StepTotals requests = query.totals(metrics.succeeded());
+        double mean = LongStream.of(minute)
+                        .mapToDouble(end -> seconds.sumAll(canaries, end))
+                        .sum()
+                / LongStream.of(minute)
+                        .mapToDouble(end -> requests.countAll(canaries, end))
+                        .sum();
+        if (!Double.isFinite(mean) || !spec.guard().breaks(mean)) return Optional.empty();
+        return Optional.of(verdict(
+                spec.guard(),
+                Verdict.FAST_FAIL,
+                Double.NaN,
+                "the mean duration of " + GroupFigures.format(1_000 * mean, " ms") + " is past the limit of "
+                        + GroupFigures.format(1_000 * spec.guard().limit(), " ms")));
     }
 
     /** Returns a result if the canaries work and the instances with the old release do not. */
@@ -76,18 +103,19 @@ record HttpGuardEvaluator(
         return new RepairDetector(query, metrics, endsJustBefore(), endsAfter()).find(canaries, baseline);
     }
 
-    /** With several routes, the plain mean is noisy. It still fails a release that makes a rare route much slower. */
+    /** With several routes, the plain mean is noisy. Unless routes are compared, it still fails a release that makes a rare one much slower. */
     private GuardVerdict evaluateLatency(Guard guard, HttpMetrics metrics) {
         StepTotals seconds = query.totals(metrics.seconds());
         StepTotals requests = query.totals(metrics.succeeded());
         GuardVerdict plain = compareDurations(
                 guard,
-                "the mean duration",
+                metrics,
+                "the typical duration",
                 1,
                 (id, end) -> requests.count(id, end) > 0
                         ? Math.max(RouteLatencies.SECONDS_MIN, seconds.sum(id, end) / requests.count(id, end))
                         : Double.NaN);
-        if (plain.verdict().rollsBack()) return plain;
+        if (plain.verdict().rollsBack() && !metrics.byRoute()) return plain;
         RouteLatencies routes = new RouteLatencies(
                 query,
                 metrics,
@@ -98,13 +126,21 @@ record HttpGuardEvaluator(
                         .toArray());
         return routes.hasSeveralRoutes()
                 ? compareDurations(
-                        guard, "the duration for the same mix of routes", routes.usualSeconds(), routes::read)
+                        guard,
+                        metrics,
+                        "the typical duration for the same mix of routes",
+                        routes.usualSeconds(),
+                        routes::read)
                 : plain;
     }
 
     /** @param unitSeconds the unit of {@code duration} */
     private GuardVerdict compareDurations(
-            Guard guard, String what, double unitSeconds, ToDoubleBiFunction<String, Long> duration) {
+            Guard guard,
+            HttpMetrics metrics,
+            String what,
+            double unitSeconds,
+            ToDoubleBiFunction<String, Long> duration) {
         List<InstanceShift.Observed> own = readLatencies(guard, canaries, duration);
         List<InstanceShift.Observed> others = readLatencies(guard, baseline, duration);
         InstanceShift found = InstanceShift.estimate(own, others).orElse(null);
@@ -120,10 +156,21 @@ record HttpGuardEvaluator(
                                 : found.selectCompared(others).stream().map(InstanceShift.Observed::after),
                         unitSeconds),
                 !baseline.isEmpty());
-        if (found.exceeds(allowed, ALPHA)) return verdict(guard, Verdict.REGRESSION, relative, measured);
+        boolean warmsUp = metrics.byRoute()
+                && found.points() < POINTS_OF_WARM_UP
+                && measureRecovery(found.selectCompared(own)) > allowed;
+        if (found.exceeds(allowed, ALPHA) && !warmsUp) return verdict(guard, Verdict.REGRESSION, relative, measured);
         return found.shift() + (found.points() < POINTS_ENOUGH ? found.error() : 0) <= allowed
                 ? verdict(guard, Verdict.OK, relative, measured)
                 : verdict(guard, Verdict.INCONCLUSIVE, relative, measured + ", but this is not certain yet");
+    }
+
+    private static double measureRecovery(List<InstanceShift.Observed> canaries) {
+        return canaries.stream()
+                .map(InstanceShift.Observed::after)
+                .mapToDouble(points -> points[0] - points[points.length - 1])
+                .average()
+                .orElse(0);
     }
 
     private static String describeDuration(Stream<double[]> logarithms, double unitSeconds) {
@@ -297,7 +344,7 @@ record HttpGuardEvaluator(
     }
 
     /** Returns the undisturbed steps, and the latest ones. Those show whether an earlier rollout has ended an incident. */
-    private long[] endsOfHistory() {
+    long[] endsOfHistory() {
         long[] undisturbed = StageReadings.endsBefore(
                 change.beforeMillis(query.steps()), query.steps().millis(), disturbances);
         return LongStream.concat(LongStream.of(undisturbed), LongStream.of(newest(endsJustBefore(), STEPS_LATEST)))
@@ -314,7 +361,7 @@ record HttpGuardEvaluator(
     }
 
     /** Leaves out the first step, whose report includes requests from before the change. */
-    private long[] endsAfter() {
+    long[] endsAfter() {
         Steps steps = query.steps();
         long last = steps.at(steps.windowEndMillis(query.nowMillis()));
         long first = Math.max(steps.at(change.afterMillis(steps)) + 2, last - STEPS_AFTER_MAX + 1);
@@ -324,8 +371,9 @@ record HttpGuardEvaluator(
     }
 
     private String describe(String what, double relative, Guard guard, boolean history) {
-        String reference =
-                baseline.isEmpty() ? "the time before" : history ? "the baseline and the time before" : "the baseline";
+        String reference = baseline.isEmpty()
+                ? "the time before"
+                : history ? "the baseline, allowing for their usual difference" : "the baseline";
         return String.format(
                 Locale.ROOT,
                 "%s is %+d%% compared with %s (margin: %.0f%%)",

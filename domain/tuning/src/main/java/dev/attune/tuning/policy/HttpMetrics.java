@@ -15,9 +15,17 @@ import java.util.stream.Stream;
  * @param succeeded neither 4xx nor 5xx responses, which are often much faster than real work
  * @param seconds the sum of the durations of {@code succeeded}; the same selector if that is a histogram
  * @param routeLabel the label that identifies the route
+ * @param byRoute whether a {@link StageReviewer} compares the routes, so that the totals need not stand in for them
  */
 record HttpMetrics(
-        Selector all, Selector accepted, Selector failed, Selector succeeded, Selector seconds, String routeLabel) {
+        Selector all,
+        Selector accepted,
+        Selector failed,
+        Selector succeeded,
+        Selector seconds,
+        String routeLabel,
+        String statusLabel,
+        boolean byRoute) {
     private static final String SPRING = "http_server_requests_seconds";
     private static final String OPEN_TELEMETRY = "http_server_request_duration_seconds";
 
@@ -43,7 +51,7 @@ record HttpMetrics(
     }
 
     private static HttpMetrics of(String count, String sum, String route, String status) {
-        String own = "{" + route + "!~\".*/actuator.*\"";
+        String own = openSelector(route);
         String succeeded = own + "," + status + "!~\"[45]..\"}";
         return new HttpMetrics(
                 Selector.parse(count + own + "}"),
@@ -51,7 +59,34 @@ record HttpMetrics(
                 Selector.parse(count + own + "," + status + "=~\"5..\"}"),
                 Selector.parse(count + succeeded),
                 Selector.parse(sum + succeeded),
-                route);
+                route,
+                status,
+                false);
+    }
+
+    HttpMetrics comparedByRoute() {
+        return new HttpMetrics(all, accepted, failed, succeeded, seconds, routeLabel, statusLabel, true);
+    }
+
+    /** Returns the labels of the route, the status, and the method in both conventions. */
+    List<String> responseLabels() {
+        return List.of(routeLabel, statusLabel, "method", "http_request_method");
+    }
+
+    /** Returns the labels that separate requests of different usual durations. */
+    List<String> durationLabels() {
+        return byRoute ? responseLabels() : List.of(routeLabel);
+    }
+
+    /** Returns the responses that show that an instance works. */
+    Selector working() {
+        return byRoute
+                ? Selector.parse(all.metric() + openSelector(routeLabel) + "," + statusLabel + "!~\"[45]..|30[^4]\"}")
+                : succeeded;
+    }
+
+    private static String openSelector(String route) {
+        return "{" + route + "!~\".*/actuator.*\"";
     }
 
     /** Returns the application's own request metric, or else the first convention that it uses. */

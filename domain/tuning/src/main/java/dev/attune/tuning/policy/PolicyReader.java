@@ -327,10 +327,11 @@ public final class PolicyReader {
     private static GuardSpec readHttpGuard(Fields fields, Guard given) {
         GuardSpec.Http.Aspect aspect =
                 fields.word("http", GuardSpec.Http.Aspect.values(), GuardSpec.Http.Aspect.ERRORS);
-        boolean limited = aspect != GuardSpec.Http.Aspect.ERRORS && fields.has("limit");
+        boolean limited = aspect == GuardSpec.Http.Aspect.THROUGHPUT && fields.has("limit");
         if (limited || given.scale() != Guard.Scale.RATIO || given.worse() != Guard.Worse.UP)
             throw Fields.error(
-                    fields.node(), "http: with worse, scale or limit (expected: margin, and a limit only for errors)");
+                    fields.node(),
+                    "http: with worse, scale or limit (expected: margin, and a limit only for errors and latency)");
         return new GuardSpec.Http(
                 new Guard(
                         given.name(),

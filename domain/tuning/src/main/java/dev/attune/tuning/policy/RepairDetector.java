@@ -35,7 +35,7 @@ final class RepairDetector {
 
     RepairDetector(SignalQuery query, HttpMetrics metrics, long[] endsBefore, long[] endsAfter) {
         this.all = query.totals(metrics.all());
-        this.succeeded = query.totals(metrics.succeeded());
+        this.succeeded = query.totals(metrics.working());
         this.failed = query.totals(metrics.failed());
         // Silence is a sign of a hang only if reports were due.
         long interval = all.intervalMillis(List.copyOf(query.instanceIds()));

@@ -23,8 +23,9 @@ final class RouteLatencies {
 
     /** Takes the usual durations from some instances and steps. */
     RouteLatencies(SignalQuery query, HttpMetrics metrics, List<String> instances, long[] ends) {
-        Map<String, StepTotals> durations = query.totals(metrics.seconds()).splitBy(metrics.routeLabel());
-        query.totals(metrics.succeeded()).splitBy(metrics.routeLabel()).forEach((route, requests) -> {
+        Map<List<String>, StepTotals> durations =
+                query.totals(metrics.seconds()).splitBy(metrics.durationLabels());
+        query.totals(metrics.succeeded()).splitBy(metrics.durationLabels()).forEach((route, requests) -> {
             query.checkLimit();
             StepTotals seconds = durations.get(route);
             if (seconds == null) return;

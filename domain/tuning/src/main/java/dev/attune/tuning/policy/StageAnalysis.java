@@ -10,6 +10,7 @@ import dev.attune.tuning.signal.SentMetrics;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.Steps;
+import dev.attune.tuning.traffic.TrafficHistory;
 import dev.attune.tuning.verdict.BeforeAfter;
 import dev.attune.tuning.verdict.GuardEvidence;
 import dev.attune.tuning.verdict.GuardVerdict;
@@ -77,13 +78,68 @@ public record StageAnalysis(
     public StageVerdict evaluate(
             StageEvaluator evaluator, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
         SentMetrics sent = store.metricNames(nowMillis);
-        HttpGuardEvaluator requests = new HttpGuardEvaluator(
+        Optional<HttpMetrics> metrics = findHttpMetrics(guards, sent);
+        return evaluate(
+                evaluator, guards, stage, earlier, new Inputs(sent, metrics, metrics.flatMap(requests()::findRepair)));
+    }
+
+    /** Like {@link #evaluate}, but the HTTP guards also compare each route, and the fleet with its state before the rollout. */
+    public StageReview review(
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            TrafficHistory beforeRollout) {
+        SentMetrics sent = store.metricNames(nowMillis);
+        HttpMetrics found = findHttpMetrics(guards, sent).orElse(null);
+        if (found == null) return StageReview.of(evaluate(evaluator, guards, stage, earlier));
+        TrafficReader reader = new TrafficReader(query(), found);
+        HttpMetrics metrics = reader.hasRoutes() ? found.comparedByRoute() : found;
+        Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics));
+        StageReview review = StageReview.of(evaluate(evaluator, guards, stage, earlier, inputs));
+        StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent());
+        for (GuardSpec guard : guards)
+            if (guard instanceof GuardSpec.Http http)
+                review = reviewer.review(
+                        review,
+                        http,
+                        guard.guard().critical() && stage.changedBeside().isEmpty());
+        return review;
+    }
+
+    /** Returns the HTTP traffic of all instances before the change. */
+    public TrafficHistory readFleetHistory() {
+        List<String> instances = List.copyOf(fleet.cohorts().keySet());
+        return HttpMetrics.find(store.metricNames(nowMillis))
+                .map(metrics -> new TrafficReader(query(), metrics))
+                .map(reader -> TrafficHistory.of(
+                        reader.read(instances, requests().endsOfHistory()), reader.countStepsPerReport(instances)))
+                .orElse(TrafficHistory.UNKNOWN);
+    }
+
+    private record Inputs(SentMetrics sent, Optional<HttpMetrics> http, Optional<RepairDetector.Repair> repair) {}
+
+    private static Optional<HttpMetrics> findHttpMetrics(List<GuardSpec> guards, SentMetrics sent) {
+        return guards.stream().anyMatch(GuardSpec.Http.class::isInstance) ? HttpMetrics.find(sent) : Optional.empty();
+    }
+
+    HttpGuardEvaluator requests() {
+        return new HttpGuardEvaluator(
                 query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change, disturbances);
-        Optional<RepairDetector.Repair> repair = guards.stream().anyMatch(GuardSpec.Http.class::isInstance)
-                ? HttpMetrics.find(sent).flatMap(requests::findRepair)
-                : Optional.empty();
+    }
+
+    private StageVerdict evaluate(
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            Inputs inputs) {
+        SentMetrics sent = inputs.sent;
+        Optional<RepairDetector.Repair> repair = inputs.repair;
         List<GuardSpec> excused = guards.stream()
                 .filter(each -> repair.isPresent() && repair.get().excuses(each))
+                .filter(each ->
+                        requests().checkLimit(each, inputs.http.orElseThrow()).isEmpty())
                 .toList();
         List<GuardSpec> measured = guards.stream()
                 .filter(each -> !excused.contains(each))
@@ -93,11 +149,16 @@ public record StageAnalysis(
         StageVerdict verdict = evaluateMeasured(evaluator, measured, stage, earlier);
         for (GuardSpec guard : excused)
             verdict = verdict.with(repair.orElseThrow().pass(guard.guard()), false);
-        for (GuardSpec guard : measured)
-            if (guard instanceof GuardSpec.Http http)
-                verdict = verdict.with(
-                        requests.evaluate(http, HttpMetrics.find(sent).orElseThrow()),
-                        guard.guard().critical() && stage.changedBeside().isEmpty());
+        for (GuardSpec guard : measured) {
+            if (!(guard instanceof GuardSpec.Http http)) continue;
+            GuardVerdict result = requests().evaluate(http, inputs.http.orElseThrow());
+            boolean isPastLimit = guard.limitsLatency() && result.verdict() == Verdict.FAST_FAIL;
+            verdict = verdict.with(
+                    result,
+                    isPastLimit
+                            || (guard.guard().critical()
+                                    && stage.changedBeside().isEmpty()));
+        }
         for (GuardSpec guard : guards) {
             Optional<GuardVerdict> unsent = GuardMetrics.evaluateUnsent(guard, sent);
             if (unsent.isPresent())

@@ -98,6 +98,7 @@ final class DistributionSeries extends Series {
         double[] added = distribution.counts();
         if (distribution.cumulative()) {
             double[] since = sinceBefore(values, counts, distribution.values(), added);
+            if (since.length == 0) since = sinceFinerScale(values, counts, distribution.values(), added);
             values = distribution.values();
             counts = added;
             if (since.length != added.length) return SampleOutcome.KEPT;
@@ -124,6 +125,22 @@ final class DistributionSeries extends Series {
             if (!same) continue;
             difference[j] = after[j] - before[i];
             if (difference[j] < 0) return after.clone();
+        }
+        return difference;
+    }
+
+    /**
+     * Returns the increases of an exponential histogram that has merged its buckets, as its first spike makes it do; else an empty array.
+     * Such a histogram starts with a bucket for zero, and the values of the others are geometric middles.
+     */
+    private static double[] sinceFinerScale(double[] values, double[] before, double[] newValues, double[] after) {
+        if (values.length == 0 || newValues.length == 0 || values[0] != 0 || newValues[0] != 0) return NOTHING;
+        double[] difference = after.clone();
+        int j = 0;
+        for (int i = 0; i < values.length; i++) {
+            while (j + 1 < newValues.length && newValues[j] * newValues[j + 1] < values[i] * values[i]) j++;
+            difference[j] -= before[i];
+            if (difference[j] < 0) return NOTHING;
         }
         return difference;
     }

@@ -1,8 +1,8 @@
 package dev.attune.tuning.signal;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -16,13 +16,15 @@ public final class StepTotals {
         this.steps = steps;
     }
 
-    /** Returns the totals of each value of a label. */
-    public Map<String, StepTotals> splitBy(String label) {
+    /** Returns the totals of each combination of some labels' values. A missing label has an empty value. */
+    public Map<List<String>, StepTotals> splitBy(List<String> labels) {
         return byInstance.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(
-                        each -> each.id.labels().getOrDefault(label, ""),
-                        TreeMap::new,
+                        each -> labels.stream()
+                                .map(label -> each.id.labels().getOrDefault(label, ""))
+                                .toList(),
+                        LinkedHashMap::new,
                         Collectors.collectingAndThen(Collectors.toList(), each -> new StepTotals(each, steps))));
     }
 
@@ -68,6 +70,16 @@ public final class StepTotals {
     /** Returns the sum of the observed values, or the increase of counters; NaN if nothing was reported. */
     public double sum(String instance, long endMillis) {
         return total(instance, series -> series.sum(steps.at(endMillis) - 1));
+    }
+
+    /** Returns the sum of the values that several instances observed in a step; 0 if nothing was reported. */
+    public double sumAll(List<String> instances, long endMillis) {
+        double total = 0;
+        for (String id : instances) {
+            double sum = sum(id, endMillis);
+            if (sum > 0) total += sum;
+        }
+        return total;
     }
 
     private double total(String instance, ToDoubleFunction<Series> value) {

@@ -8,6 +8,7 @@ import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SeriesId;
 import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalStore;
+import dev.attune.tuning.traffic.TrafficHistory;
 import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
 import dev.attune.tuning.verdict.StageVerdict;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 final class SimulatedRelease {
     private static final List<GuardSpec> GUARDS = new PolicyReader(new Language()).guards("guards: [default]");
     private static final long RELEASE_MILLIS = 1_700_000_400_000L;
+    private static final boolean BY_ROUTE = Integer.getInteger("attune.level", 6) >= 6;
     private static final int STEP = 10;
     private static final int DEADLINE = 1_800;
     private static final int ALL = -1;
@@ -188,14 +190,19 @@ final class SimulatedRelease {
         for (int i = 0; i < instances; i++)
             sides.put("i" + i, i == 0 ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
         StageReadings.Change change = new StageReadings.Change(RELEASE_MILLIS, RELEASE_MILLIS);
+        TrafficHistory before = TrafficHistory.UNKNOWN;
         for (int now = STEP * (int) (knownFrom / STEP); ; now += STEP) {
             for (int i = 0; i < instances; i++) report(i, now - STEP + phases[i]);
             if (now <= 0) continue;
             StageEvidence stage =
                     new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
-            StageVerdict verdict = new StageAnalysis(
-                            store, new ConnectedInstances(sides), change, new Disturbances(rollouts), toMillis(now))
-                    .evaluate(StageEvaluator.DEFAULT, GUARDS, stage, Map.of());
+            StageAnalysis analysis = new StageAnalysis(
+                    store, new ConnectedInstances(sides), change, new Disturbances(rollouts), toMillis(now));
+            if (now == STEP) before = analysis.readFleetHistory();
+            StageVerdict verdict = BY_ROUTE
+                    ? analysis.review(StageEvaluator.DEFAULT, GUARDS, stage, Map.of(), before)
+                            .stage()
+                    : analysis.evaluate(StageEvaluator.DEFAULT, GUARDS, stage, Map.of());
             if (verdict.verdict() != Verdict.INCONCLUSIVE || now == DEADLINE)
                 return new Result(past, verdict, now, failedShare, describeSetup());
         }

@@ -119,6 +119,24 @@ class SignalStoreTest {
     }
 
     @Test
+    void exponentialHistogramThatMergesItsBuckets_keepsTheSpikeThatCausedIt() {
+        SeriesId id = SeriesId.of("latency", "a");
+        store.offer(
+                APP,
+                new Sample.Distribution(
+                        id, at(1), new double[] {0, 1.41, 2.83, 5.66}, new double[] {1, 300, 400, 200}, true),
+                at(1));
+        store.offer(
+                APP,
+                new Sample.Distribution(id, at(2), new double[] {0, 2, 8, 32}, new double[] {1, 710, 200, 500}, true),
+                at(2));
+
+        SignalQuery query = query(3, "a");
+        assertThat(query.increase(Selector.of("latency"), STEP).value()).isEqualTo(510);
+        assertThat(query.quantile(0.5, Selector.of("latency"), STEP).value()).isEqualTo(32, within(0.4));
+    }
+
+    @Test
     void theNewestStep_isNotLookedAtYet() {
         for (int i = 0; i < 5; i++) gauge("a", i, i);
 

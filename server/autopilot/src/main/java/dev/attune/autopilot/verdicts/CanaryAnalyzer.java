@@ -129,18 +129,27 @@ public final class CanaryAnalyzer {
                 .thenComposeAsync(
                         specs -> {
                             if (specs.isEmpty()) return CompletableFuture.<Void>completedFuture(null);
-                            StageWatch watch;
-                            synchronized (this) {
-                                watch = watches.computeIfAbsent(
-                                        name(record),
-                                        none -> new StageWatch(dependencies.signals(), specs.get(), times));
-                            }
+                            StageWatch watch = watch(record, specs.get());
                             Optional<StageWatch.Finding> finding =
                                     watch.check(rollout, dependencies.clock().millis());
                             return finding.map(each -> write(rollout, each))
                                     .orElseGet(() -> CompletableFuture.completedFuture(null));
                         },
                         dependencies.workers());
+    }
+
+    private StageWatch watch(RolloutRecord record, List<GuardSpec> specs) {
+        synchronized (this) {
+            StageWatch known = watches.get(name(record));
+            if (known != null) return known;
+        }
+        StageWatch watch = new StageWatch(dependencies.signals(), specs, times, guards::comparesRoutes);
+        reads.one(RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.STALE)
+                .ifPresent(stored -> watch.takeOver(RolloutRecordCodec.decodeVerdict(stored.value())));
+        synchronized (this) {
+            watches.put(name(record), watch);
+        }
+        return watch;
     }
 
     private synchronized CompletableFuture<Optional<List<GuardSpec>>> guardsOf(RolloutRecord record) {
@@ -175,7 +184,8 @@ public final class CanaryAnalyzer {
                 List.of());
         return reads.async().run(txn).handle((done, failure) -> {
             if (failure != null) LOG.debug("event=verdict-not-written", Problems.unwrap(failure));
-            else if (verdict.judgement() != VerdictRecord.Judgement.UNDECIDED)
+            else if (verdict.judgement() == VerdictRecord.Judgement.PASSED
+                    || verdict.judgement() == VerdictRecord.Judgement.FAILED)
                 LOG.info(
                         "event=verdict rollout={} step={} judgement={} reason=\"{}\"",
                         record.number(),

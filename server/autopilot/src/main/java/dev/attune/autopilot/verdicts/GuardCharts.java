@@ -5,6 +5,7 @@ import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.tuning.policy.GuardSampler;
 import dev.attune.tuning.policy.GuardSampler.GroupValues;
 import dev.attune.tuning.policy.GuardSpec;
+import dev.attune.tuning.policy.StageReview;
 import dev.attune.tuning.verdict.Guard;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -77,16 +78,33 @@ final class GuardCharts {
     private StageAssessment.Metric toMetric(
             SignalScope scope, GuardSpec spec, String expression, @Nullable String unit) {
         var guard = spec.guard();
-        List<StageAssessment.Point> points = charts.getOrDefault(new Name(scope, guard.name()), List.of()).stream()
-                .map(each -> new StageAssessment.Point(each.atMillis(), round(each.canary()), round(each.baseline())))
-                .toList();
+        List<StageAssessment.Point> points = toPoints(charts.getOrDefault(new Name(scope, guard.name()), List.of()));
         return new StageAssessment.Metric(
                 expression,
                 guard.scale().name().toLowerCase(Locale.ROOT),
                 round(guard.limit()),
                 round(computeToleratedChange(spec)),
                 unit,
-                points);
+                points,
+                null);
+    }
+
+    /** Returns the chart of a route that decided a verdict. */
+    static StageAssessment.Metric describe(StageReview.Chart chart) {
+        return new StageAssessment.Metric(
+                chart.isDuration() ? "http:latency" : "http:throughput",
+                "ratio",
+                round(chart.limit()),
+                null,
+                chart.isDuration() ? "seconds" : "per-second",
+                toPoints(chart.points()),
+                chart.route());
+    }
+
+    private static List<StageAssessment.Point> toPoints(List<GroupValues> values) {
+        return values.stream()
+                .map(each -> new StageAssessment.Point(each.atMillis(), round(each.canary()), round(each.baseline())))
+                .toList();
     }
 
     private static double computeToleratedChange(GuardSpec spec) {

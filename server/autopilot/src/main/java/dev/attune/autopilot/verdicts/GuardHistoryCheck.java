@@ -56,7 +56,7 @@ public final class GuardHistoryCheck implements GuardCheck {
 
     @Override
     public void check(String environment, Collection<String> applications, String text) {
-        Futures.await(PolicyTexts.compile(text.length(), () -> guards.read(text)));
+        Futures.await(PolicyTexts.compile(text.length(), () -> guards.readNew(text)));
         for (String application : applications) check(new SignalScope(environment, application), text);
     }
 

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.memory.Caches;
+import dev.attune.services.policies.GuardTexts;
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.policy.GuardSpec;
 import dev.attune.tuning.policy.PolicyReader;
@@ -37,10 +38,22 @@ public final class Guards {
         return guards;
     }
 
+    /** Like {@link #read}, for a rollout that has yet to start. */
+    List<GuardSpec> readNew(String text) {
+        List<GuardSpec> guards = read(text);
+        GuardTexts.requireLevel(guards, level.get());
+        return guards;
+    }
+
+    boolean comparesRoutes() {
+        return level.get().enables(Behavior.GUARDS_COMPARE_ROUTES);
+    }
+
     private static List<GuardSpec> parse(Source source) {
         List<GuardSpec> guards = new PolicyReader(
                         Language.shared(), Steps.DEFAULT, source.level.enables(Behavior.GUARDS_CRITICAL))
                 .guards(source.text);
+
         if (source.level.enables(Behavior.GUARD_COUNTERS_CHECKED)) return List.copyOf(guards);
         return guards.stream()
                 .map(each -> each instanceof GuardSpec.Events events

@@ -3,6 +3,8 @@ package dev.attune.autopilot.verdicts;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.rollouts.StageAssessment;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.QueryTimeout;
 import dev.attune.autopilot.signals.SignalScope;
@@ -12,11 +14,14 @@ import dev.attune.model.Bytes;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.tuning.policy.GuardSampler;
 import dev.attune.tuning.policy.GuardSpec;
 import dev.attune.tuning.policy.StageAnalysis;
 import dev.attune.tuning.policy.StageReadings.Change;
+import dev.attune.tuning.policy.StageReview;
+import dev.attune.tuning.policy.StageReview.Concern;
 import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.Disturbances;
@@ -27,6 +32,8 @@ import dev.attune.tuning.verdict.StageEvidence.NewError;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -48,9 +56,18 @@ final class StageWatch {
     /** Within this time of a deployment, its effect cannot be distinguished from that of the release. */
     private static final long DEPLOYMENT_MARGIN_MILLIS = 600_000;
 
+    private static final int WARNINGS_MAX = 20;
+    private static final Comparator<StageReview> SEVERITY = Comparator.comparing(
+                    (StageReview each) -> each.stage().verdict().rollsBack())
+            .thenComparing(StageReview::concern)
+            .thenComparing(each -> each.stage().verdict());
+
     private final LeaderSignalStore signals;
     private final List<GuardSpec> guards;
     private final RolloutTimes times;
+    private final BooleanSupplier comparesRoutes;
+    private final FleetHistories histories = new FleetHistories();
+    private final List<CodedWarning> warnings = new ArrayList<>();
     private final GuardCharts charts = new GuardCharts();
     private final Map<String, Double> earlier = new HashMap<>();
     private final Map<String, Double> inStage = new HashMap<>();
@@ -61,12 +78,14 @@ final class StageWatch {
     private String timeoutReason = "";
     private int stage = -1;
     private long bound;
+    private long heldStep;
     private long begunMillis;
     private long calmMillis;
     private long changedAtMillis = -1;
     private long checkedStep = Long.MIN_VALUE;
 
-    StageWatch(LeaderSignalStore signals, List<GuardSpec> guards, RolloutTimes times) {
+    StageWatch(LeaderSignalStore signals, List<GuardSpec> guards, RolloutTimes times, BooleanSupplier comparesRoutes) {
+        this.comparesRoutes = comparesRoutes;
         this.signals = signals;
         this.guards = List.copyOf(guards);
         this.times = times;
@@ -77,7 +96,12 @@ final class StageWatch {
      *
      * @param evidence the data behind the verdict, as JSON
      */
-    record Finding(dev.attune.rollout.record.VerdictRecord verdict, Bytes evidence) {}
+    record Finding(VerdictRecord verdict, Bytes evidence) {}
+
+    /** Notes the last verdict of an earlier leader. */
+    void takeOver(VerdictRecord last) {
+        if (last.judgement() == Judgement.HELD) heldStep = last.step();
+    }
 
     /** Evaluates the stage. Returns empty while canaries have yet to respond, or if this step was already checked. */
     Optional<Finding> check(Rollout rollout, long nowMillis) {
@@ -102,16 +126,29 @@ final class StageWatch {
         charts.moveTo(record.step());
         Strategy.Progressive progressive = (Strategy.Progressive) record.plan().strategy();
         long minimum = progressive.stages().get(stage).minimumMillis();
-        StageVerdict worst = new StageVerdict(Verdict.INCONCLUSIVE, "nobody has the release in this stage", List.of());
-        boolean none = true;
+        return Optional.of(judge(record, sides, minimum, nowMillis));
+    }
+
+    private Finding judge(RolloutRecord record, ComparisonGroups sides, long minimumMillis, long nowMillis) {
+        warnings.clear();
+        List<StageReview> reviews = new ArrayList<>();
         EvidenceCollector shown = new EvidenceCollector();
         for (SignalScope scope : sides.byScope().keySet()) {
-            if (sides.count(scope, ComparisonSide.CANARY) == 0) continue;
-            StageVerdict one = evaluate(sides, scope, minimum, nowMillis);
-            shown.add(one.verdict(), json(scope, sides, one));
-            if (none || one.verdict().compareTo(worst.verdict()) > 0) worst = one;
-            none = false;
+            if (sides.count(scope, ComparisonSide.CANARY) == 0) {
+                if (sides.count(scope, ComparisonSide.OTHER) == 0)
+                    warnings.add(WarningCode.NOT_CHECKED.with("The guards did not judge " + scope + " in stage "
+                            + (stage + 1) + ", because it had no canary."));
+                continue;
+            }
+            StageReview one = requireHistory(evaluate(sides, scope, minimumMillis, nowMillis), scope, record.step());
+            shown.add(one.stage().verdict(), json(scope, sides, one));
+            reviews.add(one);
         }
+        StageReview review = reviews.stream()
+                .max(SEVERITY)
+                .orElse(StageReview.of(
+                        new StageVerdict(Verdict.INCONCLUSIVE, "nobody has the release in this stage", List.of())));
+        StageVerdict worst = review.stage();
         if (changedAtMillis > nowMillis && worst.verdict() == Verdict.INCONCLUSIVE)
             worst = new StageVerdict(
                     worst.verdict(), "the metrics still show the release that was rolled back", worst.tiles());
@@ -119,9 +156,34 @@ final class StageWatch {
         String reason = judgement == Judgement.UNDECIDED
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + worst.reason()
                 : worst.reason();
-        return Optional.of(new Finding(
-                new dev.attune.rollout.record.VerdictRecord(record.step(), judgement, score(worst), reason),
-                evidence(record, judgement, reason, shown, nowMillis)));
+        VerdictRecord verdict =
+                switch (judgement == Judgement.UNDECIDED ? review.concern() : Concern.NONE) {
+                    case NONE -> new VerdictRecord(record.step(), judgement, score(worst), reason);
+                    case HELD -> new VerdictRecord(record.step(), Judgement.HELD, score(worst), worst.reason());
+                    case DOUBTFUL -> new VerdictRecord(record.step(), Judgement.DOUBTFUL, score(worst), worst.reason());
+                };
+        return new Finding(verdict, evidence(record, judgement, reason, shown, nowMillis));
+    }
+
+    /** Without the traffic from before the rollout, harm to both groups is invisible, and so is a recovery from it. */
+    private StageReview requireHistory(StageReview review, SignalScope scope, long step) {
+        if (review.stage().verdict() != Verdict.OK || !hasHttpGuard() || histories.isKnown(scope)) return review;
+        if (step == heldStep)
+            return new StageReview(
+                    review.stage()
+                            .atLeast(
+                                    Verdict.INCONCLUSIVE,
+                                    "the stage was waiting for a recovery, and the new leader lacks the metrics to recognize one"),
+                    Concern.DOUBTFUL,
+                    review.charts());
+        warnings.add(WarningCode.NOT_CHECKED.with("No requests of " + scope
+                + " are known from before the rollout, so harm to both groups would go unnoticed."));
+        return review;
+    }
+
+    private boolean hasHttpGuard() {
+        return guards.stream()
+                .anyMatch(each -> each instanceof GuardSpec.Http && each.guard().critical());
     }
 
     private void begin(RolloutRecord record, ComparisonGroups sides, long nowMillis) {
@@ -138,6 +200,7 @@ final class StageWatch {
         inStage.clear();
         stage = record.at().stage();
         begunMillis = Math.min(record.times().phaseMillis(), nowMillis);
+        histories.noteStage(begunMillis);
         changedAtMillis = -1;
         checkedStep = Long.MIN_VALUE;
         close(nowMillis);
@@ -162,7 +225,7 @@ final class StageWatch {
         compared = new TreeMap<>();
     }
 
-    private StageVerdict evaluate(ComparisonGroups sides, SignalScope scope, long minimumMillis, long nowMillis) {
+    private StageReview evaluate(ComparisonGroups sides, SignalScope scope, long minimumMillis, long nowMillis) {
         SortedMap<String, ComparisonSide> cohorts = sides.byScope().getOrDefault(scope, new TreeMap<>());
         long elapsed = Math.max(0, nowMillis - changedAtMillis);
         StageEvaluator evaluator = new StageEvaluator(
@@ -181,18 +244,44 @@ final class StageWatch {
                 new StageEvidence(List.of(), sides.canaries(), warm ? errors : List.of(), elapsed, deployment);
         Change change = new Change(begunMillis, changedAtMillis, calmMillis);
         Disturbances others = times.findDisturbances(scope, rollout);
-        StageVerdict verdict = evaluateWithBackoff(scope, nowMillis, () -> evaluator.evaluate(stage), view -> {
-            StageAnalysis analysis =
-                    new StageAnalysis(view.store(), withoutDeparted(cohorts, view.fleet()), change, others, nowMillis);
-            StageVerdict found = analysis.evaluate(evaluator, guards, stage, earlier);
-            charts.record(scope, guards, new GuardSampler(analysis));
-            return found;
-        });
+        Function<LeaderSignalStore.View, StageAnalysis> analyze = view ->
+                new StageAnalysis(view.store(), withoutDeparted(cohorts, view.fleet()), change, others, nowMillis);
+        Function<StageAnalysis, StageReview> byRoute =
+                analysis -> analysis.review(evaluator, guards, stage, earlier, histories.read(scope, analysis));
+        boolean strict = comparesRoutes.getAsBoolean() && guards.stream().anyMatch(GuardSpec.Http.class::isInstance);
+        StageReview review =
+                evaluateWithBackoff(scope, nowMillis, () -> evaluator.evaluate(stage), analyze.andThen(analysis -> {
+                    StageReview found = strict
+                            ? byRoute.apply(analysis)
+                            : StageReview.of(analysis.evaluate(evaluator, guards, stage, earlier));
+                    charts.record(scope, guards, new GuardSampler(analysis));
+                    return found;
+                }));
+        StageVerdict verdict = review.stage();
+        if (!strict && verdict.verdict() == Verdict.OK && hasHttpGuard())
+            warnOfStricterVerdict(scope, nowMillis, analyze.andThen(byRoute));
         for (GuardVerdict tile : verdict.tiles())
             if (Double.isFinite(tile.evidence())) inStage.put(tile.guard(), tile.evidence());
-        if (warm || errors.isEmpty()) return verdict;
-        return verdict.atLeast(
-                Verdict.INCONCLUSIVE, "errors were logged, and it is not known yet which errors are usual");
+        if (warm || errors.isEmpty()) return review;
+        return new StageReview(
+                verdict.atLeast(
+                        Verdict.INCONCLUSIVE, "errors were logged, and it is not known yet which errors are usual"),
+                review.concern(),
+                review.charts());
+    }
+
+    /** This is a query of its own, so that its timeout cannot keep the stage from passing. */
+    private void warnOfStricterVerdict(
+            SignalScope scope, long nowMillis, Function<LeaderSignalStore.View, StageReview> review) {
+        try {
+            StageVerdict stricter = signals.ask(scope, nowMillis, review).stage();
+            if (stricter.verdict() != Verdict.OK)
+                warnings.add(WarningCode.UNPROTECTED.with("From compatibility level 6 on, " + scope
+                        + " would not pass stage " + (stage + 1) + ": " + stricter.reason()));
+        } catch (AttuneException e) {
+            if (!QueryTimeout.needsBackoff(e)) throw e;
+            warnings.add(WarningCode.NOT_CHECKED.with("The routes of " + scope + " could not be compared in time."));
+        }
     }
 
     /** Leaves out the baseline instances that are no longer connected, as after scaling in. A missing canary still counts. */
@@ -206,11 +295,11 @@ final class StageWatch {
     }
 
     /** After a timeout the stage cannot pass, but lost canaries and new errors still fail it. */
-    private StageVerdict evaluateWithBackoff(
+    private StageReview evaluateWithBackoff(
             SignalScope scope,
             long nowMillis,
             Supplier<StageVerdict> withoutMetrics,
-            Function<LeaderSignalStore.View, StageVerdict> withMetrics) {
+            Function<LeaderSignalStore.View, StageReview> withMetrics) {
         try {
             if (nowMillis >= retryMillis) return signals.ask(scope, nowMillis, withMetrics);
         } catch (AttuneException e) {
@@ -219,8 +308,8 @@ final class StageWatch {
             timeoutReason = String.valueOf(e.getMessage());
         }
         StageVerdict known = withoutMetrics.get();
-        return new StageVerdict(Verdict.INCONCLUSIVE, timeoutReason, List.of())
-                .atLeast(known.verdict(), known.reason());
+        return StageReview.of(new StageVerdict(Verdict.INCONCLUSIVE, timeoutReason, List.of())
+                .atLeast(known.verdict(), known.reason()));
     }
 
     private static Judgement judgement(Verdict verdict) {
@@ -236,7 +325,8 @@ final class StageWatch {
         return score;
     }
 
-    private ObjectNode json(SignalScope scope, ComparisonGroups sides, StageVerdict verdict) {
+    private ObjectNode json(SignalScope scope, ComparisonGroups sides, StageReview review) {
+        StageVerdict verdict = review.stage();
         ObjectNode json = Json.object()
                 .put("application", scope.application())
                 .put("verdict", verdict.verdict().name())
@@ -261,14 +351,16 @@ final class StageWatch {
             guards.stream()
                     .filter(guard -> guard.guard().name().equals(each.guard()))
                     .findFirst()
-                    .ifPresent(guard -> describe(tile, scope, guard));
+                    .ifPresent(guard -> describe(tile, scope, guard, review));
         }
         return json;
     }
 
-    private void describe(ObjectNode tile, SignalScope scope, GuardSpec spec) {
+    private void describe(ObjectNode tile, SignalScope scope, GuardSpec spec, StageReview review) {
         tile.put("margin", spec.guard().margin());
-        StageAssessment.Metric metric = charts.describe(scope, spec);
+        StageReview.Chart deciding = review.charts().get(spec.guard().name());
+        StageAssessment.Metric metric =
+                deciding == null ? charts.describe(scope, spec) : GuardCharts.describe(deciding);
         if (metric != null) tile.putPOJO("metric", metric);
     }
 
@@ -287,6 +379,8 @@ final class StageWatch {
                 .put("changed", Instant.ofEpochMilli(changedAtMillis).toString());
         ArrayNode applications = json.putArray("applications");
         shown.applications().forEach(applications::add);
+        if (judgement == Judgement.PASSED && !warnings.isEmpty())
+            json.putPOJO("codedWarnings", warnings.stream().limit(WARNINGS_MAX).toList());
         return Json.write(json);
     }
 }

@@ -74,8 +74,8 @@ class ComparisonGroupsTest {
 
     @Test
     void stageWithoutCanaries_doesNotPass() {
-        StageWatch watch =
-                new StageWatch(SignalStoreFixture.create(System::nanoTime), List.of(), new RolloutTimes(Steps.DEFAULT));
+        StageWatch watch = new StageWatch(
+                SignalStoreFixture.create(System::nanoTime), List.of(), new RolloutTimes(Steps.DEFAULT), () -> true);
 
         var finding = watch.check(new Rollout(inStage(0), 1, new TreeMap<>()), 1_700_000_000_000L);
 
@@ -88,7 +88,8 @@ class ComparisonGroupsTest {
         StageWatch watch = new StageWatch(
                 SignalStoreFixture.create(() -> nanos.addAndGet(11_000_000_000L)),
                 new Guards(() -> CompatibilityLevel.NEWEST).read("guards: [{name: g, alert: Down}]"),
-                new RolloutTimes(Steps.DEFAULT));
+                new RolloutTimes(Steps.DEFAULT),
+                () -> true);
         Rollout rollout = new Rollout(inStage(1), 1, new TreeMap<>(targets));
         long now = 1_700_000_000_000L;
 

@@ -1,6 +1,7 @@
 package dev.attune.autopilot.verdicts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.tuning.policy.GuardSpec;
@@ -16,6 +17,15 @@ final class GuardsTest {
               - {name: queue, expr: 'avg(queue, 30s)', critical: true}
               - {name: errors, http: errors}
             """;
+
+    @Test
+    void limitOfLatency_needsLevel6_unlessItsRolloutIsRunning() {
+        String text = "guards: [{name: slow, http: latency, limit: 0.5}]";
+        Guards earlier = new Guards(() -> new CompatibilityLevel(5));
+
+        assertThatThrownBy(() -> earlier.readNew(text)).hasMessageContaining("level 6");
+        assertThat(earlier.read(text)).isEqualTo(new Guards(() -> CompatibilityLevel.NEWEST).readNew(text));
+    }
 
     @Test
     void guardsKeepTheFirstVersionsDefaults_untilTheLevelIsRaised() {

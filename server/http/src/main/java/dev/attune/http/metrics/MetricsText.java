@@ -36,6 +36,11 @@ public final class MetricsText {
             line("", labels, Long.toString(value));
         }
 
+        /** Writes a finite value. */
+        public void sampleDecimal(String labels, double value) {
+            line("", labels, Double.toString(value));
+        }
+
         void line(String suffix, String labels, String value) {
             out.append(name).append(suffix);
             if (!labels.isEmpty()) out.append('{').append(labels).append('}');

@@ -15,6 +15,7 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.policies.GuardTexts;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.KeyEffectCheck;
 import dev.attune.services.policies.PolicyFiles;
@@ -62,6 +63,7 @@ final class PolicyCheck {
         List<Policy> policies =
                 Futures.await(PolicyTexts.compile(text.length(), () -> texts.read(snapshot.file(), text)));
         PolicySizeLimit.requireRoom(store, contents);
+        policies.forEach(each -> GuardTexts.requireLevel(each.guards(), store.compatibilityLevel()));
 
         check(snapshot, policies, pending);
     }

@@ -120,6 +120,8 @@ final class LevelImpact {
             case TUNING_CONTINUES -> hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0);
             case FLAG_OFF_FIRST -> hasPolicy(content, each -> each.offValue().isPresent());
             case PATTERNS_COVER_MORE -> isPolicyWith(content, "RolloutPolicy");
+            case GUARDS_COMPARE_ROUTES ->
+                isPolicyWith(content, "guards") && (isPolicyWith(content, "default") || isPolicyWith(content, "http"));
             case GUARD_TARGETS_CHECKED -> isPolicyWith(content, "guardsFrom") || isPolicyWith(content, "promql");
             // The others depend on requests, not on stored content.
             default -> false;

@@ -2,7 +2,10 @@ package dev.attune.services.policies;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.Json;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.tuning.policy.GuardSpec;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.verdict.Guard;
@@ -46,5 +49,13 @@ public final class GuardTexts {
             }
         }
         return Json.write(holder).toUtf8();
+    }
+
+    /** Refuses guards that a node could not read after a downgrade. */
+    public static void requireLevel(List<GuardSpec> guards, CompatibilityLevel level) {
+        if (!level.enables(CompatibilityLevel.Behavior.GUARDS_COMPARE_ROUTES)
+                && guards.stream().anyMatch(GuardSpec::limitsLatency))
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT, "A limit for http:latency needs compatibility level 6.");
     }
 }

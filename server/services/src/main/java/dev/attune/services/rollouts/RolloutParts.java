@@ -2,6 +2,7 @@ package dev.attune.services.rollouts;
 
 import dev.attune.http.RouteTable;
 import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileService;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** Wires a node's rollout components. */
 public final class RolloutParts {
     private final RolloutMetrics metrics = new RolloutMetrics();
+    private final KeyspaceClient reads;
     private final RolloutNode node;
     private final RolloutOperations service;
     private final RolloutService rollouts;
@@ -28,7 +30,7 @@ public final class RolloutParts {
             InstanceDirectory instances,
             Audit audit,
             GuardCheck guards) {
-        KeyspaceClient reads = new KeyspaceClient(given.keyspace());
+        reads = new KeyspaceClient(given.keyspace());
         Enrolment enrolment = new Enrolment(reads, instances);
         TransitionWriter writer =
                 new TransitionWriter(reads, audit, given.clock(), metrics, enrolment::listSilentCandidates);
@@ -67,7 +69,15 @@ public final class RolloutParts {
     }
 
     public ProblemSource createProblemSource() {
-        return new PausedRollouts(() -> Futures.await(node.listRecords().orTimeout(3, TimeUnit.SECONDS)));
+        return new PausedRollouts(this::listUnfinished);
+    }
+
+    public ProblemSource createGuardProblemSource() {
+        return new HeldRollouts(reads, this::listUnfinished);
+    }
+
+    private List<RolloutRecord> listUnfinished() {
+        return Futures.await(node.listRecords().orTimeout(3, TimeUnit.SECONDS));
     }
 
     public RolloutMetrics meters() {

@@ -119,6 +119,7 @@ public final class RolloutCommands {
 
         private String text(RolloutResponse rollout, RolloutInstanceList instances) {
             ApiWords words = ApiWords.of(context);
+            RolloutView.reportWarnings(context, rollout);
             StringBuilder text = new StringBuilder(RolloutView.line(rollout, words)).append('\n');
             for (var each : rollout.info().plan().files())
                 text.append("  ")

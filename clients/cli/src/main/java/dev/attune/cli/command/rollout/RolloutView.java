@@ -59,6 +59,7 @@ final class RolloutView {
                 silentSince = System.nanoTime();
                 show(response);
                 if (!progress.ended()) continue;
+                reportWarnings(context, response.body());
                 if (context.json() && !lines) context.terminal().print(CliJson.pretty(response.json()));
                 if (!context.json() && !lines && progress.phase().equals("COMMITTED"))
                     new KeyStatusReport(client)
@@ -161,10 +162,23 @@ final class RolloutView {
                 + inactive.example() + ")");
     }
 
+    /** Reports what the guards have not checked. */
+    static void reportWarnings(CommandContext context, RolloutResponse rollout) {
+        for (var stage : orEmpty(rollout.judged()))
+            orEmpty(stage.codedWarnings()).forEach(context.warnings()::add);
+    }
+
     /** Returns the results of the metric checks, with a line for each stage and each guard. */
     static List<String> describeChecks(RolloutResponse rollout, ApiWords words) {
         List<String> lines = new ArrayList<>();
-        for (var stage : orEmpty(rollout.judged())) {
+        List<StageAssessment> all = orEmpty(rollout.judged());
+        for (int i = 0; i < all.size(); i++) {
+            StageAssessment stage = all.get(i);
+            // A pause starts a new assessment of the same stage.
+            if (words != ApiWords.VERBATIM
+                    && i + 1 < all.size()
+                    && all.get(i + 1).stage() == stage.stage()
+                    && stage.judgement().equals("UNDECIDED")) continue;
             lines.add("  stage " + stage.stage() + " " + describeVerdict(stage, words));
             for (var application : stage.applications())
                 for (var check : application.guards()) lines.add(describeCheck(check, words));

@@ -134,13 +134,18 @@ public final class TuneCommands {
                             requireNonNullElse(each.state().value(), "-"),
                             requireNonNullElse(each.state().decisions(), 0L),
                             last(each.state().last()),
-                            state(each));
+                            addGoalTime(state(each), each.state().withinGoal()));
                 StringBuilder text = new StringBuilder(context.show(table));
                 for (var each : all.problems())
                     text.append("problem: ").append(each).append('\n');
                 return text.toString();
             });
             return 0;
+        }
+
+        private static String addGoalTime(String state, @Nullable Double share) {
+            if (share == null) return state;
+            return (state.isEmpty() ? "" : state + "; ") + "within its goal " + (int) (100 * share) + "% of the time";
         }
 
         private static String last(PolicyInfo.@Nullable Last last) {

@@ -19,6 +19,7 @@ import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.AppPolicies;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.GainProfile;
+import dev.attune.autopilot.tuning.state.GoalTime;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts policies and decisions to API responses. */
 final class TuneJson {
     private static final PolicyInfo.State NO_STATE =
-            new PolicyInfo.State(null, null, null, null, null, null, null, null, null);
+            new PolicyInfo.State(null, null, null, null, null, null, null, null, null, null);
 
     private TuneJson() {}
 
@@ -99,12 +100,14 @@ final class TuneJson {
         PolicyState.Asked asked = state.asked();
         PolicyState.Moving moving = state.moving();
         PolicyState.Verifying verifying = state.verifying();
+        GoalTime goalTime = state.health().goalTime();
         return new PolicyInfo.State(
                 state.number(),
                 state.expected(),
                 state.lastGood(),
                 state.tripped(),
                 state.health().goalLost(),
+                goalTime == null ? null : goalTime.share(),
                 last == null ? null : new PolicyInfo.Last(state.number(), time(state.atMillis()), toResult(last)),
                 asked == null
                         ? null

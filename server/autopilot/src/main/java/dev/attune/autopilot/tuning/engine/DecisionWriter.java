@@ -5,6 +5,7 @@ import dev.attune.autopilot.tuning.state.KeyChange;
 import dev.attune.autopilot.tuning.state.LeaderTerm;
 import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyContext;
+import dev.attune.autopilot.tuning.state.PolicyHealth;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.RolloutEnd;
@@ -178,6 +179,11 @@ final class DecisionWriter {
 
     private DecisionEntry entry(DueTick due, Decision decision) {
         RefusalReason refusal = decision.guards().refusal();
+        PolicyHealth health = log.health(
+                isGoalLost(decision),
+                decision.isKeptFromGoal(),
+                refusal,
+                due.tick().nowMillis());
         DecisionEntry.Said said = new DecisionEntry.Said(
                 at.policy().key(),
                 decision.outcome().name(),
@@ -185,11 +191,9 @@ final class DecisionWriter {
                 due.tick().current().text(),
                 decision.guards().to().text(),
                 Explanation.sentence(decision) + describeUnreached(due),
-                log.health(
-                        isGoalLost(decision),
-                        decision.isKeptFromGoal(),
-                        refusal,
-                        due.tick().nowMillis()));
+                decision.measuresGoal()
+                        ? health.plusGoalTime(due.tick().elapsedMillis(), decision.meetsGoal())
+                        : health);
         return log.entry(due.tick().nowMillis(), due.model(), said, decision.encodeBody())
                 .withGoalStates(decision.encodeGoalStates());
     }

@@ -4,6 +4,7 @@ import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.http.metrics.MetricsText;
+import dev.attune.tuning.control.Setting;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ public final class TuningMetrics {
         boolean stopped;
         boolean goalLost;
         long noDataSeconds;
+        double value = Double.NaN;
     }
 
     synchronized void decided(PolicyId id, DecisionEntry.Said said) {
@@ -40,10 +42,20 @@ public final class TuningMetrics {
         states.forEach((id, state) -> {
             OfPolicy policy = of(id);
             long since = state.health().noDataSinceMillis();
+            policy.value = toNumber(state.expected());
             policy.stopped = !state.tripped().isEmpty();
             policy.goalLost = state.health().goalLost();
             policy.noDataSeconds = since == 0 ? 0 : Math.max(0, nowMillis - since) / 1_000;
         });
+    }
+
+    /** Returns NaN for a text that is neither a number nor a switch. */
+    private static double toNumber(String value) {
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "true", "on" -> 1;
+            case "false", "off" -> 0;
+            default -> Setting.of(value).number();
+        };
     }
 
     private OfPolicy of(PolicyId id) {
@@ -81,6 +93,10 @@ public final class TuningMetrics {
                 out.family(
                         "attune_tuning_policy_no_data_seconds", "gauge", "Time for which the policy has had no data"),
                 policy -> policy.noDataSeconds);
+        var values = out.family("attune_tuning_policy_value", "gauge", "The value of the key that the policy tunes");
+        policies.forEach((id, policy) -> {
+            if (Double.isFinite(policy.value)) values.sampleDecimal(labels(id), policy.value);
+        });
     }
 
     private void write(MetricsText.Family family, ToLongFunction<OfPolicy> value) {

@@ -106,6 +106,20 @@ class PolicySafetyTest {
     }
 
     @Test
+    void theValueAndTheTimeWithinTheGoal_areReported() {
+        bed.holds.pin(TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.empty(), 0, "sale");
+        bed.steps(host, 30);
+        bed.signals.level("heap", 0.9);
+        bed.steps(host, 30);
+
+        var state = bed.state(TuningFixture.QUEUE);
+        assertThat(state.health().goalTime()).isNotNull().satisfies(time -> assertThat(time.share())
+                .isBetween(0.4, 0.6));
+        assertThat(metrics())
+                .contains("attune_tuning_policy_value" + LABELS + " " + Double.parseDouble(state.expected()));
+    }
+
+    @Test
     void aGoalThatIsMissedWhileTheKeyIsPinned_raisesOneAlertWithTheReason() {
         bed.holds.pin(TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.empty(), 0, "sale");
         bed.steps(host, 15);

@@ -1,0 +1,89 @@
+package dev.attune.tuning.policy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** The requests of one instance of a {@link SimulatedShop} in one second. An empty route stands for all routes. */
+final class ShopSecond {
+    private static final double REFUSAL_SECONDS = 0.003;
+
+    /** @param load a share of the instance's usual requests */
+    record Flow(String route, int status, double load, double seconds) {
+        Flow times(double loadFactor, double durationFactor) {
+            return new Flow(route, status, load * loadFactor, seconds * durationFactor);
+        }
+    }
+
+    final int instance;
+    final int time;
+    final boolean hasRelease;
+    final List<Flow> flows;
+    private final double severity;
+
+    ShopSecond(int instance, int time, double severity, List<Flow> usual) {
+        this.instance = instance;
+        this.time = time;
+        this.severity = severity;
+        hasRelease = instance == 0 && time >= 0;
+        flows = new ArrayList<>(usual);
+    }
+
+    /** Returns a random value that stays the same for the whole run. */
+    double between(double low, double high) {
+        return low + severity * (high - low);
+    }
+
+    void when(boolean condition, Runnable effect) {
+        if (condition) effect.run();
+    }
+
+    void add(String route, int status, double load, double seconds) {
+        flows.add(new Flow(route, status, load, seconds));
+    }
+
+    void multiplyLoad(double factor) {
+        flows.replaceAll(each -> each.times(factor, 1));
+    }
+
+    void slow(String route, double factor) {
+        flows.replaceAll(each -> succeeds(each, route) ? each.times(1, factor) : each);
+    }
+
+    void hang(String route) {
+        flows.removeIf(each -> succeeds(each, route));
+    }
+
+    /** Responds in the handler, so that the metrics name the route. */
+    void answer(String route, int status, double share) {
+        divert(route, status, share, same -> same);
+    }
+
+    /** Responds before a handler is matched, as Spring Security does. The labels are Micrometer's. */
+    double filter(String route, int status, double share) {
+        String label = status == 302 ? " REDIRECTION" : status == 404 ? " /**" : " UNKNOWN";
+        return divert(route, status, share, name -> name.substring(0, name.indexOf(' ')) + label);
+    }
+
+    /** In half of the runs, the clients follow the redirect. */
+    void redirectToLogin(String route) {
+        double load = filter(route, 302, 1);
+        if (severity < 0.5) add(severity < 0.25 ? "GET /login" : "GET UNKNOWN", 200, load, REFUSAL_SECONDS);
+    }
+
+    private double divert(String route, int status, double share, UnaryOperator<String> label) {
+        double diverted = 0;
+        for (int i = flows.size() - 1; i >= 0; i--) {
+            Flow flow = flows.get(i);
+            if (!succeeds(flow, route)) continue;
+            flows.set(i, flow.times(1 - share, 1));
+            add(label.apply(flow.route), status, flow.load * share, REFUSAL_SECONDS);
+            diverted += flow.load * share;
+        }
+        return diverted;
+    }
+
+    private static boolean succeeds(Flow flow, String route) {
+        return flow.status == 200 && (route.isEmpty() || flow.route.equals(route));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.attune.tuning.policy;
+
+import dev.attune.tuning.expression.Language;
+import dev.attune.tuning.policy.ShopSecond.Flow;
+import dev.attune.tuning.signal.ComparisonSide;
+import dev.attune.tuning.signal.ConnectedInstances;
+import dev.attune.tuning.signal.Disturbances;
+import dev.attune.tuning.signal.Sample;
+import dev.attune.tuning.signal.SeriesId;
+import dev.attune.tuning.signal.SignalLimits;
+import dev.attune.tuning.signal.SignalStore;
+import dev.attune.tuning.traffic.TrafficHistory;
+import dev.attune.tuning.verdict.StageEvaluator;
+import dev.attune.tuning.verdict.StageEvidence;
+import dev.attune.tuning.verdict.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/** A guarded stage of a service with several routes, in virtual time. Instance 0 is the canary. Times are seconds from the release. */
+final class SimulatedShop {
+    private static final PolicyReader READER = new PolicyReader(new Language());
+    private static final long RELEASE_MILLIS = 1_700_000_400_000L;
+    private static final int STEP = 10;
+    private static final int HISTORY = 600;
+
+    private final SignalStore store = new SignalStore("shop", SignalLimits.DEFAULT);
+    private final TreeMap<String, ComparisonSide> sides = new TreeMap<>();
+    private final Map<Source, List<SeriesId>> series = new LinkedHashMap<>();
+    private final List<Flow> usual = new ArrayList<>();
+    private final RouteScenario scenario;
+    private final SplittableRandom random;
+    private final Size size;
+    private final double severity;
+    private final int[] phases;
+    private List<GuardSpec> guards = READER.guards("guards: [default]");
+    private int now = -HISTORY;
+
+    /** @param rate the requests per second and instance */
+    record Size(int instances, double rate, int rareRoutes) {}
+
+    private record Source(int instance, String route, int status) {}
+
+    SimulatedShop(RouteScenario scenario, Size size, SplittableRandom random) {
+        this.scenario = scenario;
+        this.size = size;
+        this.random = random;
+        severity = random.nextDouble();
+        phases = random.ints(size.instances, 0, STEP).toArray();
+        for (int i = 0; i < size.instances; i++)
+            sides.put("i" + i, i == 0 ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
+        usual.add(new Flow("GET /orders", 200, size.rareRoutes == 0 ? 0.67 : 0.47, 0.04));
+        usual.add(new Flow("GET /items/{id}", 200, 0.3, 0.08));
+        usual.add(new Flow("POST /orders", 200, random.nextDouble(0.01, 0.05), 0.15));
+        for (int i = 1; i <= size.rareRoutes; i++)
+            usual.add(new Flow("GET /page" + i, 200, 0.05 / i, random.nextDouble(0.005, 0.3)));
+        store.want(HttpMetrics.selectors(), List.of());
+    }
+
+    SimulatedShop withGuards(String text) {
+        guards = READER.guards(text);
+        return this;
+    }
+
+    int seconds() {
+        return now;
+    }
+
+    /** Continues the stage until it passes, fails or pauses, or until a time. */
+    StageReview runUntil(int seconds, boolean byRoute) {
+        while (now < 0) advance();
+        TrafficHistory before = analyze().readFleetHistory();
+        while (true) {
+            advance();
+            StageEvidence stage =
+                    new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
+            StageReview review = byRoute
+                    ? analyze().review(StageEvaluator.DEFAULT, guards, stage, Map.of(), before)
+                    : StageReview.of(analyze().evaluate(StageEvaluator.DEFAULT, guards, stage, Map.of()));
+            if (review.stage().verdict() != Verdict.INCONCLUSIVE
+                    || review.concern() == StageReview.Concern.DOUBTFUL
+                    || now >= seconds) return review;
+        }
+    }
+
+    private StageAnalysis analyze() {
+        return new StageAnalysis(
+                store,
+                new ConnectedInstances(sides),
+                new StageReadings.Change(RELEASE_MILLIS, RELEASE_MILLIS),
+                Disturbances.NONE,
+                RELEASE_MILLIS + now * 1_000L);
+    }
+
+    private void advance() {
+        for (int i = 0; i < size.instances; i++) report(i, now + phases[i]);
+        now += STEP;
+    }
+
+    private void report(int instance, int at) {
+        Map<Source, double[]> totals = new LinkedHashMap<>();
+        series.keySet().stream()
+                .filter(each -> each.instance == instance)
+                .forEach(each -> totals.put(each, new double[2]));
+        for (int time = at - STEP; time < at; time++) {
+            ShopSecond second = new ShopSecond(instance, time, severity, usual);
+            scenario.effect().accept(second);
+            for (Flow flow : second.flows) {
+                // Arrivals are a Poisson process, and half of a duration is exponentially distributed.
+                for (double due = random.nextExponential();
+                        due < flow.load() * size.rate;
+                        due += random.nextExponential()) {
+                    double[] total = totals.computeIfAbsent(
+                            new Source(instance, flow.route(), flow.status()), none -> new double[2]);
+                    total[0]++;
+                    total[1] += flow.seconds() * (1 + random.nextExponential()) / 2;
+                }
+            }
+        }
+        long millis = RELEASE_MILLIS + at * 1_000L;
+        double noise = StrictMath.exp(0.05 * random.nextGaussian());
+        totals.forEach((source, total) -> {
+            List<SeriesId> ids =
+                    series.computeIfAbsent(source, none -> List.of(name(source, "count"), name(source, "sum")));
+            store.offer("shop", new Sample.Increase(ids.get(0), millis, total[0]), millis);
+            store.offer("shop", new Sample.Increase(ids.get(1), millis, total[1] * noise), millis);
+        });
+    }
+
+    private static SeriesId name(Source source, String suffix) {
+        String[] route = source.route.split(" ", 2);
+        return SeriesId.of(
+                "http_server_requests_seconds_" + suffix,
+                "i" + source.instance,
+                Map.of("method", route[0], "uri", route[1], "status", String.valueOf(source.status)));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.attune.tuning.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.tuning.policy.StageReview.Concern;
+import dev.attune.tuning.verdict.Verdict;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The outcome and the words of single stages. {@link RouteScenariosTest} measures how reliable they are. */
+class StageReviewTest {
+    private static final String PAY = "POST /orders";
+
+    private static SimulatedShop open(Consumer<ShopSecond> effect) {
+        return new SimulatedShop(
+                new RouteScenario("", 3, effect), new SimulatedShop.Size(3, 30, 0), new SplittableRandom(1));
+    }
+
+    private static SimulatedShop release(Consumer<ShopSecond> effect) {
+        return open(x -> x.when(x.hasRelease, () -> effect.accept(x)));
+    }
+
+    @Test
+    void routeThatAFilterRejects_isRolledBack_andNamedInWordsAndChart() {
+        StageReview review = release(x -> x.filter(PAY, 401, 1)).runUntil(180, true);
+
+        assertThat(review.stage().verdict()).isEqualTo(Verdict.REGRESSION);
+        assertThat(review.stage().reason())
+                .startsWith("throughput: on the canaries, the requests to POST /orders get 4xx responses: 0 succeeded");
+        assertThat(review.charts()).hasEntrySatisfying("throughput", chart -> {
+            assertThat(chart.route()).isEqualTo(PAY);
+            assertThat(chart.points()).last().matches(point -> point.canary() == 0 && point.baseline() > 0);
+        });
+    }
+
+    @Test
+    void canariesThatRejectEverything_areNotSaidToHang() {
+        assertThat(release(x -> x.filter("", 401, 1))
+                        .runUntil(180, true)
+                        .stage()
+                        .reason())
+                .contains("get 4xx responses");
+    }
+
+    @Test
+    void routeThatOnlyRedirects_isLeftToAPerson() {
+        StageReview review = release(x -> x.redirectToLogin(PAY)).runUntil(180, true);
+
+        assertThat(review.stage().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(review.concern()).isEqualTo(Concern.DOUBTFUL);
+        assertThat(review.stage().reason()).contains("POST /orders are redirected");
+    }
+
+    @Test
+    void slowFleet_holdsTheStageAtOnce_untilItRecovers() {
+        SimulatedShop shop = open(x -> x.when(x.time > 0 && x.time < 400, () -> x.slow("", 14)));
+
+        assertThat(shop.runUntil(30, true).concern()).isEqualTo(Concern.HELD);
+        assertThat(shop.runUntil(400, true).stage().reason())
+                .startsWith("latency: the fleet is far worse than before the rollout");
+        assertThat(shop.runUntil(600, true).stage().verdict()).isEqualTo(Verdict.OK);
+    }
+
+    @Test
+    void manyHealthyRoutes_raiseNoConcern() {
+        SimulatedShop shop = new SimulatedShop(
+                new RouteScenario("", 3, x -> {}), new SimulatedShop.Size(3, 30, 150), new SplittableRandom(1));
+
+        for (int seconds = 10; seconds < 180; seconds += 10)
+            assertThat(shop.runUntil(seconds, true).concern()).isEqualTo(Concern.NONE);
+        assertThat(shop.runUntil(300, true).stage().verdict()).isEqualTo(Verdict.OK);
+    }
+
+    @Test
+    void serviceWithoutRoutes_isJudgedByItsShareOf4xx() {
+        SimulatedShop shop = new SimulatedShop(
+                new RouteScenario("", 3, x -> {
+                    x.flows.clear();
+                    x.add("GET UNKNOWN", 200, 1, 0.05);
+                    x.when(x.hasRelease, () -> x.answer("", 403, 0.2));
+                }),
+                new SimulatedShop.Size(3, 30, 0),
+                new SplittableRandom(1));
+
+        assertThat(shop.runUntil(180, true).stage().reason()).startsWith("throughput: the share of 4xx responses rose");
+    }
+
+    @Test
+    void latencyPastItsLimit_isRolledBack_althoughBothGroupsAreSlow() {
+        String guards = "guards: [{name: latency, http: latency, limit: 0.5, critical: false}]";
+
+        StageReview slow = open(x -> x.when(x.time > 0, () -> x.slow("", 14)))
+                .withGuards(guards)
+                .runUntil(180, true);
+
+        assertThat(slow.stage().verdict()).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(slow.stage().reason()).contains("past the limit of 500 ms");
+        assertThat(open(x -> {}).withGuards(guards).runUntil(180, true).stage().verdict())
+                .isEqualTo(Verdict.OK);
+    }
+}

@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 public record ChangeRequest(
         @Nullable String message,
         @Nullable List<Edit> edits,
-        @JsonPropertyDescription("The rollout that releases the change, without files. Approvals cover it.") @Nullable StartRolloutRequest rollout,
-        @JsonPropertyDescription("When to release the approved change, as in 2026-12-24T18:00:00Z.") @Nullable String releaseAt,
-        @JsonPropertyDescription("The users whose review is requested. Others may approve too.") @Nullable List<String> reviewers) {
+        @JsonPropertyDescription("The rollout that releases the change, without files. Approvals cover it.") @Nullable
+                StartRolloutRequest rollout,
+        @JsonPropertyDescription("When to release the approved change, as in 2026-12-24T18:00:00Z.") @Nullable
+                String releaseAt,
+        @JsonPropertyDescription("The users whose review is requested. Others may approve too.") @Nullable
+                List<String> reviewers) {
     /** Creates a request that leaves the strategy and the time to whoever releases the change. */
     public ChangeRequest(@Nullable String message, @Nullable List<Edit> edits) {
         this(message, edits, null, null, null);
@@ -32,10 +35,28 @@ public record ChangeRequest(
             @JsonPropertyDescription("True to store an unmarked value in plaintext although it replaces a secret.")
                     @Nullable Boolean plaintext,
             @JsonPropertyDescription("Makes the content that of a canary rule.") @Nullable Canary canary,
-            @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.") @Nullable Boolean rollback,
+            @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.") @Nullable
+                    Boolean rollback,
             @JsonPropertyDescription(
                             "The release that a rollback returns to. The history marks the later writes as undone.")
-                    @Nullable Long restores) {
+                    @Nullable Long restores,
+            @JsonPropertyDescription(
+                            "The keys whose values become the declared ones even if a tuning policy has set them already.")
+                    @Nullable List<String> declares) {
+        /** Creates an edit that declares only the values which it changes. */
+        public Edit(
+                @Nullable String application,
+                @Nullable String cluster,
+                @Nullable String file,
+                @Nullable Long base,
+                @Nullable String text,
+                @Nullable String base64,
+                @Nullable Boolean plaintext,
+                @Nullable Canary canary,
+                @Nullable Boolean rollback,
+                @Nullable Long restores) {
+            this(application, cluster, file, base, text, base64, plaintext, canary, rollback, restores, null);
+        }
         /** Creates an edit that keeps secrets secret. */
         public Edit(
                 @Nullable String application,
@@ -45,6 +66,11 @@ public record ChangeRequest(
                 @Nullable String text,
                 @Nullable String base64) {
             this(application, cluster, file, base, text, base64, null, null, null, null);
+        }
+
+        public Edit declaring(List<String> keys) {
+            return new Edit(
+                    application, cluster, file, base, text, base64, plaintext, canary, rollback, restores, keys);
         }
 
         /** @param release null for a server that may not know the field */

@@ -1,5 +1,6 @@
 package dev.attune.config.audit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.Reversal;
@@ -10,6 +11,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writes that a rollback takes back. Audit records never change, so this is stored next to them, in the transaction of the rollback, and is
@@ -24,8 +26,17 @@ public record RollbackRecord(String author, long timeMillis, boolean byRollout, 
 
     private static final String FOLDER = "audit/rollback/";
 
-    /** The rollback of one file, from one release to another. The number 0 means that the file does not exist. */
-    public record Entry(Coordinate file, long before, long after, Reversal reversal) {}
+    /**
+     * The rollback of one file, from one release to another. The number 0 means that the file does not exist.
+     *
+     * @param passed the releases of the writes that it goes back over; null if it undoes one write, or they are not known
+     */
+    public record Entry(
+            Coordinate file,
+            long before,
+            long after,
+            Reversal reversal,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> passed) {}
 
     public RollbackRecord {
         files = List.copyOf(files);

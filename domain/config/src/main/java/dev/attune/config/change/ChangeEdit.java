@@ -3,6 +3,8 @@ package dev.attune.config.change;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.release.Reversal;
 import dev.attune.model.config.Names;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param canary null if the content is for all instances
  * @param rollback whether the edit returns to an earlier state, which pipelines must then leave alone
  * @param reversal the writes that a rollback takes back; null if that is not known
+ * @param declares the keys whose tuned values in the content become the declared ones
  */
 public record ChangeEdit(
         String application,
@@ -24,7 +27,10 @@ public record ChangeEdit(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SettingsEdit settings,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CanaryEdit canary,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rollback,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> declares) {
+    private static final int DECLARES_LENGTH_MAX = 16 << 10;
+
     public ChangeEdit(
             String application,
             String cluster,
@@ -32,7 +38,7 @@ public record ChangeEdit(
             boolean delete,
             long base,
             @Nullable SettingsEdit settings) {
-        this(application, cluster, file, delete, base, settings, null, false, null);
+        this(application, cluster, file, delete, base, settings, null, false, null, List.of());
     }
 
     public ChangeEdit(String application, String cluster, String file, boolean delete, long base) {
@@ -40,6 +46,11 @@ public record ChangeEdit(
     }
 
     public ChangeEdit {
+        declares = Objects.requireNonNullElse(declares, List.of());
+        if (declares.stream().anyMatch(key -> key == null || key.isEmpty())
+                || String.join(" ", declares).length() > DECLARES_LENGTH_MAX)
+            throw new IllegalArgumentException(
+                    "declares: an empty key, or too many (expected: <= " + DECLARES_LENGTH_MAX + " characters)");
         Names.require("application", application);
         Names.require("cluster", cluster);
         Names.requireFile("file", file);
@@ -52,5 +63,9 @@ public record ChangeEdit(
     /** Returns whether only the instances of a canary rule get the content. */
     public boolean setsCanary() {
         return canary != null && canary.rule() != null;
+    }
+
+    public ChangeEdit declaring(List<String> keys) {
+        return new ChangeEdit(application, cluster, file, delete, base, settings, canary, rollback, reversal, keys);
     }
 }

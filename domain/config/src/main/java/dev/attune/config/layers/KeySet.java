@@ -6,6 +6,7 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,11 @@ public final class KeySet {
     public static KeySet of(List<KeyEdit> edits) {
         return new KeySet(
                 edits.stream().map(each -> new ScopedKey(Objects.requireNonNullElse(each.profile(), ""), each.key())));
+    }
+
+    /** Returns these keys of the document for all profiles. */
+    public static KeySet ofNames(Collection<String> names) {
+        return new KeySet(names.stream().map(each -> new ScopedKey("", each)));
     }
 
     public boolean isEmpty() {
@@ -87,6 +93,14 @@ public final class KeySet {
         return union(new KeySet(content.documents().stream()
                 .flatMap(part -> part.keys().keySet().stream().map(key -> new ScopedKey(part.scope(), key).toUnit()))
                 .filter(each -> parents.contains(each) || each.listParents().anyMatch(keys::contains))));
+    }
+
+    /** Returns those of the keys that are no single values in a content: its lists, or the whole file. */
+    public KeySet retainLists(Document content) {
+        if (isWholeFile() || isEmpty()) return this;
+        return intersect(new KeySet(content.documents().stream()
+                .flatMap(part -> part.keys().keySet().stream().map(key -> new ScopedKey(part.scope(), key)))
+                .filter(each -> !each.toUnit().equals(each))));
     }
 
     /** Returns each key as {@code KEY} or {@code PROFILE:KEY}. The name of the whole file is empty. */

@@ -54,7 +54,10 @@ public final class FileLayers {
 
     /** Returns the keys in which a release differs from the current one. */
     public KeySet findChangedKeys(long release) {
-        return parse(release).map(this::findChangedKeys).orElse(KeySet.WHOLE_FILE);
+        KeySet changed = parse(release).map(this::findChangedKeys).orElse(KeySet.WHOLE_FILE);
+        return changed.isWholeFile()
+                ? changed
+                : changed.union(releases.apply(release).compareTuning(releases.apply(pointer.stable())));
     }
 
     /** Returns the side of the rollout that is not current: its release, or after its switch the one that it can return to. */
@@ -119,6 +122,12 @@ public final class FileLayers {
         else if (merged.isEmpty())
             merged = KeyMerge.combine(current.get(), written, layer, version.keys.withRelatives(written));
         return merged.map(KeyMerge.Merged::content);
+    }
+
+    /** Returns the tuned values of a version after a write; null if they are not known. */
+    public @Nullable TunedValues carryTuned(Version version, @Nullable TunedValues written) {
+        TunedValues own = releases.apply(version.release).tuned();
+        return written == null || own == null ? null : written.take(own, version.keys::contains);
     }
 
     private Optional<Document> parse(long release) {

@@ -53,7 +53,7 @@ public final class FilePlanner {
     public FilePlan publish(
             Coordinate file, Optional<Pointer> present, Content text, TxnAttachments bound, ReleaseMetadata metadata) {
         Pointer done = present.filter(each -> isDone(each, text, metadata)).orElse(null);
-        if (done != null && !bound.changesFormat()) {
+        if (done != null && !bound.forcesRelease()) {
             if (metadata.rollout() != ReleaseMetadata.WAITING) requireFree(file, done);
             return new FilePlan.Unchanged(done.stable());
         }
@@ -109,11 +109,11 @@ public final class FilePlanner {
                 earlier.fixed(),
                 also.compares(),
                 also.operations(),
-                also.changesFormat());
+                also.forcesRelease());
         return release(
                 file,
                 Optional.of(present),
-                new Content(earlier.release().text(), earlier.declaredFormat()),
+                new Content(earlier.release().text(), earlier.declaredFormat(), earlier.tuned()),
                 bound,
                 ReleaseKind.ROLLBACK,
                 described);
@@ -193,7 +193,8 @@ public final class FilePlanner {
                                                         true,
                                                         text.declaredFormat(),
                                                         metadata.has(Exemption.EMERGENCY),
-                                                        new LayerFacts(keys, 0, 0))
+                                                        new LayerFacts(keys, 0, 0),
+                                                        text.tuned())
                                                 .encode()),
                                 Operation.Put.of(FileKeys.pointer(file), moved.encode()))),
                 release,
@@ -394,7 +395,7 @@ public final class FilePlanner {
         boolean same = stable > 0 && present.orElseThrow().sha256().equals(sha256);
         // Identical content may resolve differently if it has references, or if the current release has the first
         // format.
-        if (same && !bound.changesFormat() && !refers(hashed.bytes())) return new FilePlan.Unchanged(stable);
+        if (same && !bound.forcesRelease() && !refers(hashed.bytes())) return new FilePlan.Unchanged(stable);
         long number = present.map(Pointer::latest).orElse(0L) + 1;
         Release release = createRelease(number, stable, hashed, kind, metadata);
         List<GrayRule> gray = present.map(Pointer::gray).orElse(List.of());
@@ -411,7 +412,8 @@ public final class FilePlanner {
                         false,
                         hashed.declaredFormat(),
                         metadata.has(Exemption.EMERGENCY),
-                        LayerFacts.NONE)
+                        LayerFacts.NONE,
+                        hashed.tuned())
                 .encode();
         List<Operation> puts = List.of(
                 Operation.Put.of(FileKeys.release(file, number), record),
@@ -425,14 +427,25 @@ public final class FilePlanner {
         return false;
     }
 
-    /** The bytes of a release with their hash, and their format unless the file name implies it. */
-    public record Content(Bytes bytes, String sha256, @Nullable Format declaredFormat) {
-        Content(Bytes bytes, @Nullable Format declaredFormat) {
-            this(bytes, Digests.sha256(bytes), declaredFormat);
+    /** The bytes of a release with their hash, their format unless the file name implies it, and {@link StoredRelease#tuned}. */
+    public record Content(Bytes bytes, String sha256, @Nullable Format declaredFormat, @Nullable TunedValues tuned) {
+        Content(Bytes bytes, @Nullable Format declaredFormat, @Nullable TunedValues tuned) {
+            this(bytes, Digests.sha256(bytes), declaredFormat, tuned);
+        }
+
+        public Content(Document content, @Nullable TunedValues tuned) {
+            this(content.bytes(), content.format() == Format.of(content.file()) ? null : content.format(), tuned);
         }
 
         public Content(Document content) {
-            this(content.bytes(), content.format() == Format.of(content.file()) ? null : content.format());
+            this(content, null);
+        }
+
+        /** Returns this content with no tuned value in these keys. */
+        public Content declaring(KeySet keys) {
+            return tuned == null
+                    ? this
+                    : new Content(bytes, sha256, declaredFormat, tuned.take(TunedValues.NONE, keys::contains));
         }
     }
 

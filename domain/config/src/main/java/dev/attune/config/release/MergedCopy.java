@@ -3,6 +3,7 @@ package dev.attune.config.release;
 import dev.attune.config.layers.KeySet;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ public record MergedCopy(
     public boolean isNeeded() {
         return followsParent
                 || !content.bytes().equals(source().text())
-                || stored.layer().ruleKeys() == null;
+                || stored.layer().ruleKeys() == null
+                || !Objects.equals(content.tuned(), stored.tuned());
     }
 
     Release source() {
@@ -47,7 +49,14 @@ public record MergedCopy(
                 Digests.md5(content.bytes()),
                 content.bytes());
         return new StoredRelease(
-                release, checked.bindings().values(), false, true, content.declaredFormat(), false, facts);
+                release,
+                checked.bindings().values(),
+                false,
+                true,
+                content.declaredFormat(),
+                false,
+                facts,
+                content.tuned());
     }
 
     private long findParent(RolloutLock write, Pointer origin) {

@@ -1,11 +1,13 @@
 package dev.attune.config.release;
 
+import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.resolve.References;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigCodec;
@@ -18,7 +20,9 @@ import dev.attune.model.wire.Encoder;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param gray whether it was released only to the instances of a canary rule
  * @param declaredFormat null if the suffix of the name selects the format
  * @param emergency whether it bypassed approvals and freeze windows
+ * @param tuned null if it was written below compatibility level 6
  */
 public record StoredRelease(
         Release release,
@@ -43,7 +48,8 @@ public record StoredRelease(
         boolean gray,
         @Nullable Format declaredFormat,
         boolean emergency,
-        LayerFacts layer) {
+        LayerFacts layer,
+        @Nullable TunedValues tuned) {
     // These flags follow the bindings, where readers of the first format ignore them.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
@@ -51,6 +57,7 @@ public record StoredRelease(
     // Earlier versions ignore these marks.
     private static final int EMERGENCY = 8;
     private static final int LAYER_FOLLOWS = 16;
+    private static final int TUNED_FOLLOW = 32;
 
     public StoredRelease {
         bindings = Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
@@ -63,7 +70,7 @@ public record StoredRelease(
 
     /** Creates a release in the format that its suffix selects. */
     public StoredRelease(Release release, Map<String, String> bindings, boolean fixed, boolean gray) {
-        this(release, bindings, fixed, gray, null, false, LayerFacts.NONE);
+        this(release, bindings, fixed, gray, null, false, LayerFacts.NONE, null);
     }
 
     /** Returns a copy with another content, for a rollback that keeps some current values. */
@@ -80,12 +87,42 @@ public record StoredRelease(
                 Digests.sha256(text),
                 Digests.md5(text),
                 text);
-        return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency, layer);
+        return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency, layer, tuned);
     }
 
     /** Returns a copy whose references have other values. */
     public StoredRelease withBindings(Map<String, String> values) {
-        return new StoredRelease(release, values, fixed, gray, declaredFormat, emergency, layer);
+        return new StoredRelease(release, values, fixed, gray, declaredFormat, emergency, layer, tuned);
+    }
+
+    public StoredRelease withTuned(@Nullable TunedValues values) {
+        return new StoredRelease(release, bindings, fixed, gray, declaredFormat, emergency, layer, values);
+    }
+
+    /** See {@link TunedValues#compare}. Returns no key unless both releases store their tuned values. */
+    public KeySet compareTuning(StoredRelease other) {
+        return tuned == null || other.tuned == null ? KeySet.NONE : tuned.compare(other.tuned);
+    }
+
+    /** Returns the declared values of the keys in which a later release changes nothing else. */
+    public List<KeyDiff.Entry> listRedeclared(StoredRelease later, String file, ParseLimits limits) {
+        KeySet changed = compareTuning(later);
+        if (changed.isEmpty()) return List.of();
+        Map<String, String> after = later.keys(file, limits);
+        return keys(file, limits).entrySet().stream()
+                .filter(each ->
+                        changed.contains(each.getKey()) && each.getValue().equals(after.get(each.getKey())))
+                .map(each -> new KeyDiff.Entry(
+                        each.getKey(),
+                        findDeclared(each.getKey(), each.getValue()),
+                        later.findDeclared(each.getKey(), each.getValue())))
+                .filter(each -> !Objects.equals(each.before(), each.after()))
+                .toList();
+    }
+
+    /** See {@link TunedValues#findDeclared}. */
+    public String findDeclared(String key, String value) {
+        return tuned == null ? value : tuned.findDeclared(key, value);
     }
 
     /** Returns the release of the write for which this copy was made; 0 if it is no copy. */
@@ -148,7 +185,8 @@ public record StoredRelease(
                 | (gray ? GRAY : 0)
                 | (declaredFormat == null ? 0 : FORMAT_FOLLOWS)
                 | (emergency ? EMERGENCY : 0)
-                | (gray ? LAYER_FOLLOWS : 0);
+                | (gray ? LAYER_FOLLOWS : 0)
+                | (tuned == null ? 0 : TUNED_FOLLOW);
         if (!bindings.isEmpty() || marks != 0) {
             out.varint(bindings.size());
             bindings.forEach((name, value) -> out.text(name).text(value));
@@ -156,6 +194,7 @@ public record StoredRelease(
         if (marks != 0) out.byteValue(marks);
         if (declaredFormat != null) out.text(declaredFormat.word());
         if (gray) layer.write(out);
+        if (tuned != null) tuned.write(out);
         return out.toBytes();
     }
 
@@ -173,7 +212,8 @@ public record StoredRelease(
                 (marks & GRAY) != 0,
                 (marks & FORMAT_FOLLOWS) == 0 ? null : Format.parse(in.text()),
                 (marks & EMERGENCY) != 0,
-                readLayer(in, marks, release));
+                readLayer(in, marks, release),
+                (marks & TUNED_FOLLOW) == 0 ? null : TunedValues.read(in));
     }
 
     private static LayerFacts readLayer(Decoder in, int marks, Release release) {

@@ -13,14 +13,14 @@ import java.util.List;
  * @param fixed whether the bindings come from a release in the first format, which a rollback restores unchanged
  * @param compares the conditions, for example that the sources of the bindings are still current
  * @param operations the writes that are committed with the file, such as the audit record
- * @param changesFormat whether the current release has the same bytes in another format
+ * @param forcesRelease whether the current release has the same bytes, but another format or other declared values
  */
 public record TxnAttachments(
         ReferenceResolver.Bindings bindings,
         boolean fixed,
         List<Compare> compares,
         List<Operation> operations,
-        boolean changesFormat) {
+        boolean forcesRelease) {
     /** No attachments. */
     public static final TxnAttachments NOTHING =
             new TxnAttachments(ReferenceResolver.Bindings.NONE, List.of(), List.of());
@@ -49,18 +49,18 @@ public record TxnAttachments(
     public TxnAttachments withAll(List<Operation> further) {
         List<Operation> more = new ArrayList<>(operations);
         more.addAll(further);
-        return new TxnAttachments(bindings, fixed, compares, more, changesFormat);
+        return new TxnAttachments(bindings, fixed, compares, more, forcesRelease);
     }
 
     /** Returns a copy with further conditions. */
     public TxnAttachments withCompares(List<Compare> further) {
         List<Compare> more = new ArrayList<>(compares);
         more.addAll(further);
-        return new TxnAttachments(bindings, fixed, more, operations, changesFormat);
+        return new TxnAttachments(bindings, fixed, more, operations, forcesRelease);
     }
 
     /** Returns a copy that makes a release although the bytes are unchanged. */
-    public TxnAttachments withFormatChange() {
+    public TxnAttachments withForcedRelease() {
         return new TxnAttachments(bindings, fixed, compares, operations, true);
     }
 }

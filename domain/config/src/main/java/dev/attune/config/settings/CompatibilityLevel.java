@@ -133,6 +133,12 @@ public record CompatibilityLevel(int number) {
         GUARD_TARGETS_CHECKED(
                 6,
                 "A rollout is refused if the policy in guardsFrom is gone, or if no metric of a PromQL guard exists, however the query is written."),
+        RELEASES_STORE_EDIT(
+                6,
+                "Declaring a tuned value makes a release, and a rollback does not declare one. A queued rollout keeps the keys of the rollouts before it."),
+        PINS_HOLD_VALUES(
+                6,
+                "apply keeps a value from tune pin, and a pin without a value ends with the value that the key had."),
         RULES_FOLLOW_RENAME(
                 6,
                 "A rename takes approvals, freezes, kill switches, pins and pauses along, and the stricter rule wins."),

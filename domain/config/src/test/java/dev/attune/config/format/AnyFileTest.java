@@ -124,7 +124,7 @@ a.xml | <!DOCTYPE c SYSTEM "missing.dtd"><c a="&e;"/>
         String settings =
                 "{\"environmentKeys\":[\"db.*\"],\"format\":\"yaml\",\"owner\":\"\",\"schema\":\"\",\"shared\":false,\"tags\":[]}";
 
-        assertThat(new StoredRelease(release, Map.of(), false, false, Format.TEXT, false, LayerFacts.NONE)
+        assertThat(new StoredRelease(release, Map.of(), false, false, Format.TEXT, false, LayerFacts.NONE, null)
                         .encode()
                         .toUtf8())
                 .endsWith("x\0\5\4text");

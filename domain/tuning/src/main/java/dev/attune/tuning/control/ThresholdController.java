@@ -97,6 +97,11 @@ public record ThresholdController(
             return phase == Phase.FIRING || phase == Phase.CLEARING;
         }
 
+        /** Returns the state of an incident whose value a rollback has brought back. */
+        public static State resumed(Setting declared, long nowMillis) {
+            return new State(Phase.FIRING, nowMillis, 0, 0, declared);
+        }
+
         /** Returns this state with another value to return to. */
         public State returningTo(Setting declared) {
             return hasFired() ? new State(phase, sinceMillis, observedMillis, step, declared) : this;

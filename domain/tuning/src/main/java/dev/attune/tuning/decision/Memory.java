@@ -59,7 +59,7 @@ public record Memory(
         return new Memory(state, threshold, missingSinceMillis, tripped, goal);
     }
 
-    Memory withThreshold(ThresholdController.State state) {
+    public Memory withThreshold(ThresholdController.State state) {
         return new Memory(guards, state, missingSinceMillis, tripped, goal);
     }
 

@@ -144,7 +144,8 @@ public final class ChangeJson {
                 null,
                 body.canary() == null ? null : readCanary(body.canary()),
                 Boolean.TRUE.equals(body.rollback()),
-                body.restores() == null ? null : Reversal.backTo(body.restores()));
+                body.restores() == null ? null : Reversal.backTo(body.restores()),
+                orEmpty(body.declares()));
         return new ChangeService.Text(
                 edit, requireNonNullElse(content, Bytes.EMPTY), Set.of(), Boolean.TRUE.equals(body.plaintext()));
     }

@@ -160,7 +160,13 @@ final class ChangeReleases {
         return edit.delete()
                 ? new FileEdit.Delete(file, edit.base(), false)
                 : new FileEdit.PutEncrypted(
-                        file, edit.base(), text.text(), edit.settings(), text.suppliedSecrets(), edit.reversal());
+                        file,
+                        edit.base(),
+                        text.text(),
+                        edit.settings(),
+                        text.suppliedSecrets(),
+                        edit.reversal(),
+                        edit.declares());
     }
 
     private ReleaseMetadata draft(Change change, String who) {

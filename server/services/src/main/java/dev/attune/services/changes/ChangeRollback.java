@@ -131,6 +131,7 @@ public final class ChangeRollback {
                 null,
                 null,
                 true,
-                item.reversal());
+                item.reversal(),
+                List.of());
     }
 }

@@ -75,14 +75,21 @@ final class FileRollbacks {
         Reversal reversal = rollback.edit.reversal();
         long restored = reversal.restored();
         if (reversal.undone() != null) return reversal.undone() == after && restored == before;
+        List<Long> passed = rollback.edit.passed();
+        if (passed != null ? !passed.contains(after) : !inferPassed(rollback, before, after)) return false;
+        return !keeps(rollback, before, after);
+    }
+
+    /** Decides by numbers and times whether a rollback that has not stored its writes went back over one. */
+    private boolean inferPassed(Rollback rollback, long before, long after) {
+        long restored = rollback.edit.reversal().restored();
         if (!rollback.follows(before, after) || after == restored) return false;
         if (after == 0) return restored <= before;
 
         // The release of a rollout or a canary rule takes effect later than its number suggests.
         Long activated = readActivations().get(after);
         if (activated != null && activated > rollback.timeMillis) return false;
-        boolean passed = after > restored || (activated != null && activated > findActivation(restored));
-        return passed && !keeps(rollback, before, after);
+        return after > restored || (activated != null && activated > findActivation(restored));
     }
 
     private long findActivation(long release) {
@@ -103,6 +110,10 @@ final class FileRollbacks {
         Optional<StoredRelease> write = read(after);
         Optional<StoredRelease> result = read(rollback.edit.after());
         if (write.isEmpty() || result.isEmpty()) return false;
+        if (read(before)
+                .filter(each ->
+                        each.compareTuning(write.get()).overlaps(write.get().compareTuning(result.get())))
+                .isPresent()) return false;
         String restored = result.get().release().sha256();
         if (write.get().release().sha256().equals(restored)) return true;
         Optional<StoredRelease> earlier = read(before);

@@ -32,13 +32,19 @@ final class RollbackDiff {
     private int entries;
     private String digest = "";
 
-    /** The content of a file, and the values of its references. */
-    record Side(long release, Format format, Bytes content, Map<String, String> bindings) {
+    /** The content of a file, the values of its references, and the declared values in which it differs from the current release alone. */
+    record Side(
+            long release, Format format, Bytes content, Map<String, String> bindings, List<KeyDiff.Entry> redeclared) {
         static final Side ABSENT = new Side(0, Format.TEXT, Bytes.EMPTY, Map.of());
+
+        Side(long release, Format format, Bytes content, Map<String, String> bindings) {
+            this(release, format, content, bindings, List.of());
+        }
 
         boolean hasSameValues(Side other) {
             return (release == 0) == (other.release == 0)
                     && format == other.format
+                    && redeclared.equals(other.redeclared)
                     && content.equals(other.content)
                     && References.foreign(bindings).equals(References.foreign(other.bindings));
         }
@@ -58,7 +64,9 @@ final class RollbackDiff {
     }
 
     void add(Coordinate file, Side now, Side then, List<String> importers, List<String> emergencies) {
-        List<KeyDiff.Entry> keys = KeyDiff.between(now.readValues(file.file()), then.readValues(file.file()));
+        List<KeyDiff.Entry> keys =
+                new ArrayList<>(KeyDiff.between(now.readValues(file.file()), then.readValues(file.file())));
+        keys.addAll(then.redeclared);
         List<LineDiff.Line> lines = !keys.isEmpty()
                 ? List.of()
                 : ReleaseDiff.compareLines(now.toText(), then.toText()).stream()

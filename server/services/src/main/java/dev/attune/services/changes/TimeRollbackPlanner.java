@@ -204,7 +204,8 @@ final class TimeRollbackPlanner {
                 back.release(),
                 target.formatOf(back.file().file()),
                 pipeline.resolveContent(view, back, metadata),
-                target.bindings());
+                target.bindings(),
+                pipeline.listRedeclared(snapshot, back, metadata));
     }
 
     private void keep(Coordinate file, String reason, List<String> names) {

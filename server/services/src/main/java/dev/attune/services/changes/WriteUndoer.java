@@ -96,11 +96,17 @@ public final class WriteUndoer {
             if (target.rollout() > 0) {
                 diff.add(move.file(), readSide(file, move.after()), earlier, visible, List.of());
             } else {
-                Bytes content = resolve(view, FileEdit.undo(move.file(), move.before(), move.after()), metadata);
+                FileEdit undo = FileEdit.undo(move.file(), move.before(), move.after());
+                Bytes content = resolve(view, undo, metadata);
                 diff.add(
                         move.file(),
                         readSide(file, file.current()),
-                        new RollbackDiff.Side(move.before(), earlier.format(), content, Map.of()),
+                        new RollbackDiff.Side(
+                                move.before(),
+                                earlier.format(),
+                                content,
+                                Map.of(),
+                                pipeline.listRedeclared(file, undo, metadata)),
                         visible,
                         emergencies.listKeys(file, content));
             }

@@ -134,7 +134,7 @@ public record FileSnapshot(
 
     /** Returns the keys in which two releases of this file differ. */
     public KeySet compare(StoredRelease one, StoredRelease other) {
-        return KeySet.between(parse(one), parse(other));
+        return KeySet.between(parse(one), parse(other)).union(one.compareTuning(other));
     }
 
     static AttuneException noRelease(Coordinate file, long number) {

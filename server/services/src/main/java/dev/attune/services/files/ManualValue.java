@@ -31,10 +31,14 @@ public record ManualValue(String value, long timeMillis) {
     public static boolean suspendsTuning(
             KeyspaceClient reads, Coordinate file, String key, String value, long nowMillis) {
         return !reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.TUNING_CONTINUES)
-                || reads.one(storeKey(file, key), ReadLevel.STALE)
-                        .map(stored -> Records.read(stored.value(), ManualValue.class))
-                        .filter(last -> last.value.equals(value) && nowMillis - last.timeMillis < PIN_MILLIS)
-                        .isPresent();
+                || wasSetSince(reads, file, key, value, nowMillis - PIN_MILLIS + 1);
+    }
+
+    static boolean wasSetSince(KeyspaceClient reads, Coordinate file, String key, String value, long sinceMillis) {
+        return reads.one(storeKey(file, key), ReadLevel.STALE)
+                .map(stored -> Records.read(stored.value(), ManualValue.class))
+                .filter(last -> last.value.equals(value) && last.timeMillis >= sinceMillis)
+                .isPresent();
     }
 
     private static Bytes storeKey(Coordinate file, String key) {

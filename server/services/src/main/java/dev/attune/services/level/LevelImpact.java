@@ -117,7 +117,8 @@ final class LevelImpact {
             case TUNING_IMMEDIATE ->
                 hasPolicy(
                         content, each -> each.action().stagedByDefault() && !(each.method() instanceof Method.ByClimb));
-            case TUNING_CONTINUES -> hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0);
+            case TUNING_CONTINUES, RELEASES_STORE_EDIT, PINS_HOLD_VALUES ->
+                hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0);
             case FLAG_OFF_FIRST -> hasPolicy(content, each -> each.offValue().isPresent());
             case PATTERNS_COVER_MORE -> isPolicyWith(content, "RolloutPolicy");
             case GUARDS_COMPARE_ROUTES ->

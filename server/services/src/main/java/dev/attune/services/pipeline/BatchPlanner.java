@@ -1,6 +1,7 @@
 package dev.attune.services.pipeline;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
@@ -14,8 +15,10 @@ import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.checks.ServedFormat;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.FileTuning;
 import dev.attune.services.files.LiveDocuments;
 import dev.attune.services.files.ManualValue;
+import dev.attune.services.files.TuningEffect;
 import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.imports.ReferenceBinder;
@@ -31,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -118,24 +122,39 @@ final class BatchPlanner {
             pending.addSettings(edit.file(), resolved.snapshot().settings());
     }
 
-    /** Ends the tuning of the keys that an edit changes or names. A deployment and a rollback have recorded that with their tuned values. */
+    /** Adds the effect of an edit on the tuned values. A deployment and a rollback have it already, because their contents depend on it. */
     private ResolvedEdit declareValues(ResolvedEdit resolved) {
         FileEdit edit = resolved.edit();
         FileSnapshot snapshot = resolved.snapshot();
         if (edit instanceof FileEdit.ReleaseCanary canary) {
             GrayRule rule = FilePlanner.rule(edit.file(), snapshot.present(), canary.ruleName());
-            return resolved.withTuning(declared.declare(
-                    snapshot,
-                    snapshot.readRelease(rule.release()).release().text(),
-                    snapshot.readLayers(snapshot.present()).findKeys(rule)));
+            return resolved.withTuning(declared.of(snapshot)
+                    .declare(
+                            snapshot.readRelease(rule.release()).release().text(),
+                            snapshot.readLayers(snapshot.present()).findKeys(rule),
+                            KeySet.NONE));
         }
         NextContent content = resolved.newContent().orElse(null);
-        boolean deploys = edit instanceof FileEdit.Put && edit.base() == ReleaseMetadata.ANY_BASE;
-        if (content == null
-                || deploys
-                || !edit.changesValuesForAll()
-                || batch.metadata().kind() == ReleaseKind.TUNING) return resolved;
-        return resolved.withTuning(declared.declare(snapshot, content.bytes(), edit.namedKeys()));
+        return content == null || deploys(edit)
+                ? resolved
+                : resolved.withTuning(planTuning(edit, snapshot, content.bytes()));
+    }
+
+    private TuningEffect planTuning(FileEdit edit, FileSnapshot snapshot, Bytes content) {
+        FileTuning tuning = declared.of(snapshot);
+        if (batch.metadata().kind() == ReleaseKind.TUNING) return tuning.tune(content);
+        if (!edit.changesValuesForAll()) return tuning.leave(content);
+        if (!(edit instanceof FileEdit.PutEncrypted put)) return tuning.declare(content, edit.namedKeys(), KeySet.NONE);
+        return Optional.ofNullable(put.reversal())
+                .filter(any -> tuning.isStored())
+                .flatMap(reversal -> Restoration.planReviewed(snapshot, reversal, content, tuning))
+                .orElseGet(() -> tuning.declare(content, KeySet.NONE, KeySet.ofNames(put.declares())));
+    }
+
+    /** An author who names the base release has seen the tuned values. The base of a rule in a change request is only for its review. */
+    private boolean deploys(FileEdit edit) {
+        if (edit instanceof FileEdit.PutCanary) return edit.base() == ReleaseMetadata.ANY_BASE || !batch.single();
+        return edit instanceof FileEdit.Put && edit.base() == ReleaseMetadata.ANY_BASE;
     }
 
     /** An author who names a key, edits a release or acts in an emergency overrides the tuning. Any other file only declares values. */
@@ -149,9 +168,9 @@ final class BatchPlanner {
                 || content == null
                 || edit instanceof FileEdit.OfCanary
                 || batch.metadata().kind() == ReleaseKind.TUNING) return resolved;
-        DeclaredValues.Tuning tuning = resolved.tuning();
-        for (DeclaredValues.Replacement each : declared.listReplaced(
-                resolved.snapshot(), resolved.snapshot().current(), content::bytes, edit.namedKeys()))
+        TuningEffect tuning = resolved.tuning();
+        for (FileTuning.Replacement each : declared.of(resolved.snapshot())
+                .listReplaced(resolved.snapshot().current(), content::bytes, edit.namedKeys()))
             tuning = tuning.with(
                     new ManualValue(each.value(), batch.metadata().timeMillis()).store(edit.file(), each.key()));
         return resolved.withTuning(tuning);
@@ -183,10 +202,16 @@ final class BatchPlanner {
                     new NextContent(file, snapshot.format(), put.content(), put.suppliedSecrets(), null));
         }
         if (edit instanceof FileEdit.RollBack back) {
-            Restoration restored = Restoration.plan(stored, back.release(), back.intent(), declared);
+            Restoration restored = Restoration.plan(stored, back.release(), back.intent(), declared.of(stored));
             NextContent content = new NextContent(
                     file, stored.format(), restored.content().release().text(), Set.of(), null);
-            return new ResolvedEdit(edit, stored, content, false, restored.tuning(), restored.content());
+            return new ResolvedEdit(
+                    edit,
+                    stored,
+                    content,
+                    false,
+                    restored.tuning(),
+                    restored.content().withTuned(restored.tuning().values()));
         }
         return new ResolvedEdit(edit, stored, null);
     }
@@ -199,22 +224,13 @@ final class BatchPlanner {
     }
 
     private ResolvedEdit resolveWholeFile(FileEdit edit, FileSnapshot snapshot, Document given, boolean storesFormat) {
-        // An author who names the base release has seen the tuned values.
-        // The base of a rule in a change request is only for its review.
-        DeclaredValues.Tuning tuning =
-                edit.base() == ReleaseMetadata.ANY_BASE || (edit instanceof FileEdit.PutCanary && !batch.single())
-                        ? declared.keepTunedValues(snapshot, given.bytes())
-                        : DeclaredValues.Tuning.NONE;
+        TuningEffect tuning = deploys(edit)
+                ? declared.of(snapshot).deploy(given.bytes(), edit.changesValuesForAll())
+                : TuningEffect.NONE;
         NextContent content = tuning.merged() == null
                 ? NextContent.of(edit.file(), given, batch.single())
                 : new NextContent(edit.file(), given.format(), tuning.merged(), given.suppliedSecrets(), null);
-        return new ResolvedEdit(
-                edit,
-                snapshot,
-                content,
-                storesFormat,
-                edit.changesValuesForAll() ? tuning : tuning.withoutRecord(),
-                null);
+        return new ResolvedEdit(edit, snapshot, content, storesFormat, tuning, null);
     }
 
     private ResolvedEdit withContent(FileEdit edit, FileSnapshot snapshot, Document content) {

@@ -3,6 +3,7 @@ package dev.attune.services.pipeline;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.layers.KeyMerge;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -22,6 +23,11 @@ final class EditRebaser {
         String name = edit.file().file();
         try {
             Format format = snapshot.withSettings(put.settings()).format();
+            if (!put.declares().isEmpty()
+                    && KeySet.ofNames(put.declares())
+                            .overlaps(snapshot.compare(
+                                    snapshot.readRelease(put.base()), snapshot.readRelease(snapshot.current()))))
+                return Optional.empty();
             return KeyMerge.merge(
                             snapshot.readRelease(put.base()).parse(name, NodeLimits.parsing()),
                             Document.stored(name, format, put.content(), NodeLimits.parsing()),
@@ -32,7 +38,8 @@ final class EditRebaser {
                             merged,
                             put.settings(),
                             put.suppliedSecrets(),
-                            put.reversal()));
+                            put.reversal(),
+                            put.declares()));
         } catch (AttuneException e) {
             // The base was purged, or the settings have changed too.
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;

@@ -22,6 +22,7 @@ import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.checks.ImportSchemaChecker;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.FileTuning;
 import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -89,11 +90,13 @@ final class EditValidator {
     private PlannedEdit validateContent(ResolvedEdit resolved, PendingFiles pending) {
         FileSnapshot snapshot = resolved.snapshot();
         Document document = resolved.newContent().orElseThrow().parse();
-        FilePlanner.Content content = new FilePlanner.Content(document);
+        FilePlanner.Content content =
+                new FilePlanner.Content(document, resolved.tuning().values());
         TxnAttachments checked = noteFormatChange(
                 snapshot, document.format(), content.sha256(), checker.check(snapshot, document, pending));
-        TxnAttachments bound =
-                resolved.storesFormat() ? checked.with(snapshot.storeSettings()).withFormatChange() : checked;
+        TxnAttachments bound = resolved.storesFormat()
+                ? checked.with(snapshot.storeSettings()).withForcedRelease()
+                : noteDeclaration(resolved, checked);
         List<Exposure> exposures = List.of(new Exposure(document.format(), document.bytes(), ""));
         if (resolved.edit() instanceof FileEdit.PutCanary canary) {
             CanaryRuleLimit.check(store, snapshot, canary.rule());
@@ -106,7 +109,13 @@ final class EditValidator {
                     Direction.FORWARD,
                     bound.bindings(),
                     metadata -> PLANNER.gray(
-                            snapshot.file(), snapshot.pointer(), content, canary.rule(), keys, bound, metadata));
+                            snapshot.file(),
+                            snapshot.pointer(),
+                            keys == null ? content : content.declaring(keys),
+                            canary.rule(),
+                            keys,
+                            bound,
+                            metadata));
         }
         boolean current = isCurrent(snapshot, content, bound);
         return new PlannedEdit(resolved, exposures, Direction.FORWARD, bound.bindings(), metadata -> {
@@ -121,7 +130,7 @@ final class EditValidator {
 
     /** Returns whether the current release has this content, and the same values for its references. */
     private static boolean isCurrent(FileSnapshot snapshot, FilePlanner.Content content, TxnAttachments bound) {
-        return !bound.changesFormat()
+        return !bound.forcesRelease()
                 && hasCurrentBytes(snapshot, content.sha256())
                 && snapshot.readRelease(snapshot.current())
                         .wouldMean(bound.bindings().values());
@@ -138,7 +147,11 @@ final class EditValidator {
                 && snapshot.readRelease(snapshot.current())
                                 .formatOf(snapshot.file().file())
                         != format;
-        return changes ? bound.withFormatChange() : bound;
+        return changes ? bound.withForcedRelease() : bound;
+    }
+
+    private static TxnAttachments noteDeclaration(ResolvedEdit resolved, TxnAttachments bound) {
+        return resolved.tuning().redeclared().isEmpty() ? bound : bound.withForcedRelease();
     }
 
     private PlannedEdit validateDeletion(
@@ -170,7 +183,9 @@ final class EditValidator {
         List<Exposure> exposures = new ArrayList<>();
         StoredRelease restored = Objects.requireNonNull(resolved.restored());
         // Undoing an older write gives a combination of values that no release has had.
-        List<Compare> valid = back.isUndo() && direction == Direction.FURTHER_BACK && !restored.equals(target)
+        List<Compare> valid = back.isUndo()
+                        && direction == Direction.FURTHER_BACK
+                        && !restored.equals(target.withTuned(restored.tuned()))
                 ? checker.check(
                                 snapshot,
                                 Objects.requireNonNull(resolved.content()).parse(),
@@ -185,7 +200,11 @@ final class EditValidator {
                 direction,
                 ReferenceResolver.Bindings.NONE,
                 metadata -> PLANNER.rollback(
-                        snapshot.file(), snapshot.pointer().orElseThrow(), restored, checked, metadata));
+                        snapshot.file(),
+                        snapshot.pointer().orElseThrow(),
+                        restored,
+                        noteDeclaration(resolved, checked),
+                        metadata));
     }
 
     /** Checks a stored release that is to become current. One that never was current counts as a new content. */
@@ -258,14 +277,14 @@ final class EditValidator {
     /** Returns whether a rule that has missed some writes nevertheless has every value that has changed since its parent. Tuning does not count. */
     private boolean undoesNoWrite(FileSnapshot snapshot, StoredRelease rule) {
         StoredRelease current = snapshot.readRelease(snapshot.current());
-        return canariesFollow()
-                && snapshot.findRelease(rule.release().parent())
-                        .filter(parent -> !snapshot.compare(parent, current)
-                                .intersect(KeySet.between(
-                                        snapshot.parse(parent),
-                                        declared.removeTuning(snapshot, snapshot.parse(current))))
-                                .overlaps(snapshot.compare(current, rule)))
-                        .isPresent();
+        StoredRelease parent = snapshot.findRelease(rule.release().parent()).orElse(null);
+        if (!canariesFollow() || parent == null) return false;
+        FileTuning tuning = declared.of(snapshot);
+        Document now = tuning.parseDeclared(current);
+        KeySet replaced = tuning.isStored()
+                ? KeySet.between(now, tuning.parseDeclared(rule))
+                : snapshot.compare(current, rule).intersect(snapshot.compare(parent, current));
+        return !KeySet.between(tuning.parseDeclared(parent), now).overlaps(replaced);
     }
 
     /**

@@ -79,6 +79,7 @@ public sealed interface FileEdit {
      *
      * @param settings the settings to plan with, which the caller stores; null for the stored settings
      * @param suppliedSecrets the ciphertexts that a schema may check; see {@link Document#suppliedSecrets}
+     * @param declares the keys whose tuned values in the content become the declared ones
      */
     record PutEncrypted(
             Coordinate file,
@@ -86,7 +87,8 @@ public sealed interface FileEdit {
             Bytes content,
             @Nullable SettingsEdit settings,
             Set<String> suppliedSecrets,
-            @Nullable Reversal reversal)
+            @Nullable Reversal reversal,
+            List<String> declares)
             implements FileEdit {
         public PutEncrypted(
                 Coordinate file,
@@ -94,7 +96,7 @@ public sealed interface FileEdit {
                 Bytes content,
                 @Nullable SettingsEdit settings,
                 Set<String> suppliedSecrets) {
-            this(file, base, content, settings, suppliedSecrets, null);
+            this(file, base, content, settings, suppliedSecrets, null, List.of());
         }
 
         public PutEncrypted(Coordinate file, long base, Bytes content) {

@@ -346,7 +346,7 @@ public final class ReleaseGate {
                 plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())
                         .ifPresent(operations::add));
             }
-            RollbackRecords.plan(plan.batch(), moves, rollout != 0).ifPresent(operations::add);
+            RollbackRecords.plan(plan, moves, rollout != 0).ifPresent(operations::add);
             return new PlannedWrites(moves, List.copyOf(conditions), operations, failures, null);
         }
     }

@@ -4,9 +4,9 @@ import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.StoredPointers;
+import dev.attune.services.files.TuningEffect;
 import dev.attune.services.undo.RollbackSecrets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +23,13 @@ record ResolvedEdit(
         FileSnapshot snapshot,
         @Nullable NextContent content,
         boolean storesFormat,
-        DeclaredValues.Tuning tuning,
+        TuningEffect tuning,
         @Nullable StoredRelease restored) {
     ResolvedEdit(FileEdit edit, FileSnapshot snapshot, @Nullable NextContent content) {
-        this(edit, snapshot, content, false, DeclaredValues.Tuning.NONE, null);
+        this(edit, snapshot, content, false, TuningEffect.NONE, null);
     }
 
-    ResolvedEdit withTuning(DeclaredValues.Tuning other) {
+    ResolvedEdit withTuning(TuningEffect other) {
         return new ResolvedEdit(edit, snapshot, content, storesFormat, other, restored);
     }
 

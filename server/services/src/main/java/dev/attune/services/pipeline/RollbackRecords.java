@@ -5,6 +5,7 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.Reversal;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.undo.ReleaseChain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,8 @@ final class RollbackRecords {
     private RollbackRecords() {}
 
     /** Returns nothing unless the batch rolls a file back. */
-    static Optional<Operation> plan(Batch batch, List<PlannedWrites.Move> moves, boolean byRollout) {
+    static Optional<Operation> plan(Plan plan, List<PlannedWrites.Move> moves, boolean byRollout) {
+        Batch batch = plan.batch();
         ReleaseMetadata metadata = batch.metadata();
         boolean rollback = metadata.kind() == ReleaseKind.ROLLBACK
                 || batch.edits().stream().anyMatch(each -> each.reversal() != null);
@@ -26,8 +28,12 @@ final class RollbackRecords {
             PlannedWrites.Move move = moves.get(i);
             FileEdit edit = batch.edits().get(i);
             Reversal reversal = edit instanceof FileEdit.Delete ? Reversal.backTo(0) : edit.reversal();
-            if (reversal != null && move.before() != move.after())
-                files.add(new RollbackRecord.Entry(move.file(), move.before(), move.after(), reversal));
+            if (reversal == null || move.before() == move.after()) continue;
+            List<Long> passed = reversal.undone() != null || reversal.restored() == 0
+                    ? null
+                    : ReleaseChain.listSince(plan.files().get(i).snapshot(), reversal.restored())
+                            .orElse(null);
+            files.add(new RollbackRecord.Entry(move.file(), move.before(), move.after(), reversal, passed));
         }
         return files.isEmpty()
                 ? Optional.empty()

@@ -25,6 +25,7 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.StoredPointers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.pipeline.Plan.PlannedEdit;
+import dev.attune.services.undo.RollbackHistory;
 import dev.attune.store.StagedTxn;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -188,7 +189,9 @@ final class VersionMerger {
             this.snapshot = edit.snapshot();
             this.layers = layers;
             this.next = next;
-            this.written = layers.findChangedKeys(next).union(edit.edit().namedKeys());
+            this.written = layers.findChangedKeys(next)
+                    .union(edit.edit().namedKeys())
+                    .union(edit.tuning().redeclared());
         }
 
         /** Copies the side of a rollout that is not current. Returns false if the edit overlaps the rollout. */
@@ -205,10 +208,16 @@ final class VersionMerger {
             return written.isEmpty()
                     && edit.newContent().isPresent()
                     && next.bytes().equals(snapshot.readCurrentContent())
-                    && (plan.batch().metadata().has(Exemption.EMERGENCY)
-                            || findMoves(snapshot, lock)
-                                    .orElseThrow()
-                                    .contains(new FileMove(edit.file(), lock.former(), lock.release())));
+                    && (plan.batch().metadata().has(Exemption.EMERGENCY) || !hasMergedWrite(lock));
+        }
+
+        /** From level 6 on, a tuning step does not count. */
+        private boolean hasMergedWrite(RolloutLock lock) {
+            Set<FileMove> moves = findMoves(snapshot, lock).orElseThrow();
+            if (edit.tuning().values() == null)
+                return !moves.contains(new FileMove(edit.file(), lock.former(), lock.release()));
+            long last = RollbackHistory.findLastWrite(snapshot).release().number();
+            return moves.stream().anyMatch(each -> each.file().equals(edit.file()) && last > each.after());
         }
 
         /** Copies all versions of a rule, or none. */
@@ -239,7 +248,9 @@ final class VersionMerger {
                         snapshot.readRelease(version.release()),
                         version.ruleKeys(),
                         follows,
-                        new FilePlanner.Content(document),
+                        new FilePlanner.Content(
+                                document,
+                                layers.carryTuned(version, edit.tuning().values())),
                         checked));
             } catch (AttuneException e) {
                 if (mode == Mode.URGENT && e.code().retry() != ErrorCode.Retry.SAFE) return Optional.empty();

@@ -12,7 +12,9 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.FileTuning;
 import dev.attune.services.files.ManualValue;
+import dev.attune.services.files.PinnedValues;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -35,10 +37,12 @@ public final class WriteEffects {
     private final KeyspaceClient store;
     private final Transactions transactions;
     private final DeclaredValues declared;
+    private final PinnedValues pins;
     private final InstanceReader instances;
     private final FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
 
-    WriteEffects(KeyspaceClient store, DeclaredValues declared, InstanceReader instances) {
+    WriteEffects(KeyspaceClient store, DeclaredValues declared, PinnedValues pins, InstanceReader instances) {
+        this.pins = pins;
         this.store = store;
         this.transactions = new Transactions(store);
         this.declared = declared;
@@ -109,19 +113,21 @@ public final class WriteEffects {
                         each.describe() + (suggest && overlay ? " To include overlays, use --all-overlays." : "")));
                 if (overlay) suggest = false;
             }
-            for (DeclaredValues.Replacement each : declared.listReplaced(
-                    snapshot,
-                    move.before(),
-                    () -> snapshot.readRelease(move.after()).release().text(),
-                    KeySet.of(named)))
+            for (FileTuning.Replacement each : declared.of(snapshot)
+                    .listReplaced(
+                            move.before(),
+                            () -> snapshot.readRelease(move.after()).release().text(),
+                            KeySet.of(named))) {
                 describeTuning(snapshot, each)
                         .map(WarningCode.TUNED_VALUE::with)
                         .ifPresent(warnings::add);
+                pins.warnOfReplacement(move.file(), each.key(), each.value());
+            }
         }
         return warnings;
     }
 
-    private Optional<String> describeTuning(FileSnapshot snapshot, DeclaredValues.Replacement change) {
+    private Optional<String> describeTuning(FileSnapshot snapshot, FileTuning.Replacement change) {
         Coordinate file = snapshot.file();
         String policy = change.policy().metadata().name();
         boolean neverWaits = change.policy().offValue().isPresent()

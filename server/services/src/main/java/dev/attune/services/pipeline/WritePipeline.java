@@ -1,10 +1,12 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
@@ -19,6 +21,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.PinnedValues;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.imports.ReferenceBinder;
 import dev.attune.services.keyspace.ClusterFeature;
@@ -26,6 +29,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyFiles;
@@ -96,7 +100,7 @@ public final class WritePipeline {
         this.audit = audit;
         this.parser = new ContentParser(secrets, store::compatibilityLevel);
         this.declared = new DeclaredValues(store, policies);
-        this.effects = new WriteEffects(store, declared, instances);
+        this.effects = new WriteEffects(store, declared, new PinnedValues(store, audit::millis), instances);
         this.rolloutIndex = new RolloutIndexCache(store);
         this.validator = new EditValidator(store, checker, rolloutIndex, declared);
         this.merging = new VersionMerger.Parts(checker, validator, new RunningRollouts(store, rolloutIndex));
@@ -266,6 +270,12 @@ public final class WritePipeline {
         return plan;
     }
 
+    /** Warns if a plan that is queued will revert the rollouts before it. */
+    public void checkQueued(ReleaseGate.AdmittedPlan plan) {
+        if (!compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT))
+            QueuedEdits.warnOfReplaced(plan.unwrap());
+    }
+
     private ReleaseGate.AdmittedPlan admitWithoutWaiting(StoreView view, Batch batch) {
         return gate.admit(plan(view, batch).requireValid());
     }
@@ -412,6 +422,19 @@ public final class WritePipeline {
     /** Returns the files of a released write that its undo must change. */
     public List<FileMove> selectRemaining(List<FileMove> write) {
         return transactions.run(view -> new RemainingMoves(view, settingsCache, declared).select(write));
+    }
+
+    /** Returns the declared values that a rollback changes below a value that stays. */
+    public List<KeyDiff.Entry> listRedeclared(FileSnapshot snapshot, FileEdit edit, ReleaseMetadata metadata) {
+        if (snapshot.current() == 0 || !declared.of(snapshot).wasEverTuned()) return List.of();
+        StoredRelease restored = new BatchPlanner(
+                        Batch.ofOne(edit, metadata, Clearance.FULL), parser, declared, validator)
+                .resolve(edit, snapshot)
+                .restored();
+        return restored == null
+                ? List.of()
+                : snapshot.readRelease(snapshot.current())
+                        .listRedeclared(restored, edit.file().file(), NodeLimits.parsing());
     }
 
     /** Fails unless a batch is valid and passes the gate. Does not wait for other writes. */

@@ -1,8 +1,11 @@
 package dev.attune.services.policies;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kill switch, a policy pause or a key pin, which suspends automation.
@@ -11,13 +14,37 @@ import java.time.Instant;
  * @param sinceMillis when it was set
  * @param untilMillis when it expires; 0 if it lasts until it is removed
  * @param why the user's message; may be empty
+ * @param pinned the value that a pin holds; null if it holds any
  */
-public record ManualOverride(String by, long sinceMillis, long untilMillis, String why) {
+public record ManualOverride(
+        String by,
+        long sinceMillis,
+        long untilMillis,
+        String why,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Pinned pinned) {
     public static final int WHY_MAX = 512;
+
+    /** The message of the pin that follows a manual write by itself. */
+    public static final String BY_HAND = "set by hand";
+
+    /** A value in a file of the pin's application. */
+    public record Pinned(String cluster, String file, String value) {
+        public boolean isIn(Coordinate other) {
+            return cluster.equals(other.cluster()) && file.equals(other.file());
+        }
+    }
+
+    public ManualOverride(String by, long sinceMillis, long untilMillis, String why) {
+        this(by, sinceMillis, untilMillis, why, null);
+    }
 
     public ManualOverride {
         if (why.length() > WHY_MAX)
             throw new IllegalArgumentException("why: " + why.length() + " characters (expected: <= 512)");
+    }
+
+    public ManualOverride holding(Coordinate file, String value) {
+        return new ManualOverride(by, sinceMillis, untilMillis, why, new Pinned(file.cluster(), file.file(), value));
     }
 
     public boolean holds(long nowMillis) {

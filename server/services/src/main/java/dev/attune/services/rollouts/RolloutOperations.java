@@ -124,6 +124,7 @@ public final class RolloutOperations {
                     reads, environment, given ? request : applyPolicy(request, plan.findPolicy()));
             checkGuards(environment, load, chosen.guards());
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
+            if (request.taken() == RolloutRequest.Taken.QUEUE) pipeline.checkQueued(plan);
             RolloutRequest.Load audited = given ? auditOverride(environment, request, plan, load, who) : load;
             return new Started(commit(view, environment, plan, chosen, audited, metadata, !awaited.isEmpty()), awaited);
         });

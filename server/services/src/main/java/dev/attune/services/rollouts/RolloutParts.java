@@ -11,6 +11,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.problems.ProblemSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -32,8 +33,13 @@ public final class RolloutParts {
             GuardCheck guards) {
         reads = new KeyspaceClient(given.keyspace());
         Enrolment enrolment = new Enrolment(reads, instances);
-        TransitionWriter writer =
-                new TransitionWriter(reads, audit, given.clock(), metrics, enrolment::listSilentCandidates);
+        TransitionWriter writer = new TransitionWriter(
+                reads,
+                audit,
+                given.clock(),
+                metrics,
+                enrolment::listSilentCandidates,
+                Optional.of(new QueuedStart(reads, pipeline)));
         node = new RolloutNode(given, writer, enrolment, metrics);
 
         service = new RolloutOperations(

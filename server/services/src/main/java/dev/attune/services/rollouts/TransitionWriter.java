@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Cohort;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
@@ -60,12 +61,14 @@ import org.jspecify.annotations.Nullable;
 final class TransitionWriter {
 
     private static final int POINTER_BYTES = 512;
+    private static final int REASON_LENGTH_MAX = 400;
 
     private final KeyspaceClient reads;
     private final Audit audit;
     private final Clock clock;
     private final RolloutMetrics metrics;
     private final ChangeCompletion changes;
+    private final Optional<QueuedStart> queue;
     private final Function<RolloutRecord, Set<InstanceRef>> silent;
 
     /**
@@ -77,6 +80,18 @@ final class TransitionWriter {
             Clock clock,
             RolloutMetrics metrics,
             Function<RolloutRecord, Set<InstanceRef>> silent) {
+        this(reads, audit, clock, metrics, silent, Optional.empty());
+    }
+
+    /** @param queue empty if queued rollouts keep their releases */
+    TransitionWriter(
+            KeyspaceClient reads,
+            Audit audit,
+            Clock clock,
+            RolloutMetrics metrics,
+            Function<RolloutRecord, Set<InstanceRef>> silent,
+            Optional<QueuedStart> queue) {
+        this.queue = queue;
         this.silent = silent;
         this.reads = reads;
         this.changes = new ChangeCompletion(reads);
@@ -152,8 +167,37 @@ final class TransitionWriter {
             return done;
         }
         Transition.Move move = (Transition.Move) transition;
+        return rollout.record().phase() == Phase.QUEUED && move.next().phase() == Phase.PENDING
+                ? leaveQueue(rollout, move, who)
+                : writeMove(rollout, move, parts(move.next(), move.pointers()), who);
+    }
+
+    private KeyspaceClient.Done leaveQueue(Rollout rollout, Transition.Move move, String who) {
+        QueuedStart.Planned planned;
+        try {
+            planned = queue.flatMap(each -> each.plan(rollout.record(), move.next()))
+                    .orElse(null);
+        } catch (AttuneException e) {
+            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            var abort = new RolloutControl(
+                    RolloutControl.Kind.ABORT,
+                    "Attune",
+                    "it cannot start: " + Excerpts.truncate(String.valueOf(e.getMessage()), REASON_LENGTH_MAX),
+                    StopCause.INCONCLUSIVE);
+            return write(rollout, Coordinator.command(rollout, abort, clock.millis()), who);
+        }
+        return planned == null
+                ? writeMove(rollout, move, parts(move.next(), move.pointers()), who)
+                : writeMove(
+                        rollout,
+                        new Transition.Move(planned.next(), List.of(), false),
+                        List.of(planned.releases()),
+                        who);
+    }
+
+    private KeyspaceClient.Done writeMove(
+            Rollout rollout, Transition.Move move, List<Transition.Part> parts, String who) {
         RolloutRecord next = move.next();
-        List<Transition.Part> parts = parts(next, move.pointers());
         Optional<Transition.Part> ended = changes.ended(next);
         List<Transition.Part> all = new ArrayList<>(parts);
         ended.ifPresent(all::add);

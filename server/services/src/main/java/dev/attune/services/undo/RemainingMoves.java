@@ -25,7 +25,8 @@ public record RemainingMoves(StoreView view, FileSnapshot.SettingsCache cache, D
         if (move.before() == 0) return file.current() == 0;
         if (move.after() == 0) return hasValuesOf(file, move.before());
         try {
-            return Restoration.undo(file, file.readRelease(move.before()), file.readRelease(move.after()), declared)
+            return Restoration.undo(
+                            file, file.readRelease(move.before()), file.readRelease(move.after()), declared.of(file))
                     .isEmpty();
         } catch (AttuneException e) {
             // The undo reports a conflict or a pruned release.

@@ -5,12 +5,15 @@ import dev.attune.config.layers.InverseEdit;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.Reversal;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ReleaseKind;
-import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.FileTuning;
+import dev.attune.services.files.TuningEffect;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +23,9 @@ import java.util.Optional;
  *
  * @param content the earlier release, with the current values that stay
  */
-public record Restoration(StoredRelease content, DeclaredValues.Tuning tuning) {
+public record Restoration(StoredRelease content, TuningEffect tuning) {
     /** Fails with {@code CONFLICT} if an undo would overwrite a later write, and with {@code NOT_FOUND} if a release was pruned. Blocks. */
-    public static Restoration plan(
-            FileSnapshot snapshot, long release, RollbackIntent intent, DeclaredValues declared) {
+    public static Restoration plan(FileSnapshot snapshot, long release, RollbackIntent intent, FileTuning declared) {
         if (snapshot.pointer().isEmpty()) throw FilePlanner.notFound(snapshot.file());
         StoredRelease earlier = snapshot.readRelease(release);
         if (intent instanceof RollbackIntent.Undo undo && undo.release() > 0) {
@@ -36,33 +38,48 @@ public record Restoration(StoredRelease content, DeclaredValues.Tuning tuning) {
         }
         if (intent instanceof RollbackIntent.ToTime time)
             earlier = KeptSecrets.apply(snapshot, earlier, time.keptSecrets());
-        DeclaredValues.Tuning tuning =
-                declared.keepInRollback(snapshot, release, earlier.release().text());
+        TuningEffect tuning = declared.rollBack(earlier);
         return new Restoration(tuning.merged() == null ? earlier : earlier.withText(tuning.merged()), tuning);
+    }
+
+    /** Returns the effect of a rollback whose content comes from a change request; empty if its release was pruned. */
+    public static Optional<TuningEffect> planReviewed(
+            FileSnapshot snapshot, Reversal reversal, Bytes content, FileTuning declared) {
+        Optional<StoredRelease> undone = Optional.ofNullable(reversal.undone()).flatMap(snapshot::findRelease);
+        return snapshot.findRelease(reversal.restored())
+                .map(earlier -> declared.restore(
+                        earlier,
+                        content,
+                        undone.map(each -> snapshot.compare(earlier, each)).orElse(KeySet.WHOLE_FILE)));
     }
 
     /** The content before the write is a layer over the current one, with the keys of the write. Empty if all of them are back. */
     static Optional<Restoration> undo(
-            FileSnapshot snapshot, StoredRelease before, StoredRelease after, DeclaredValues declared) {
+            FileSnapshot snapshot, StoredRelease before, StoredRelease after, FileTuning declared) {
         if (snapshot.current() == 0) throw refuse("the file has been deleted since");
         StoredRelease current = snapshot.readRelease(snapshot.current());
         Document old = snapshot.parse(before);
         Document written = snapshot.parse(after);
         Document now = snapshot.parse(current);
-        KeySet keys = KeySet.between(old, written);
+        KeySet keys = KeySet.between(old, written).union(declared.compare(before, after));
 
-        Document untuned = declared.removeTuning(snapshot, now);
-        KeySet changed = keys.intersect(KeySet.between(written, untuned));
-        // The value of a tuning step or a rollback may be a tuned one.
-        if (after.release().kind() != ReleaseKind.NORMAL) changed = changed.intersect(KeySet.between(written, now));
-        KeySet unlike = KeySet.between(old, untuned);
+        // Writes conflict in their declared values. A tuning step has none, and those of older releases are unknown.
+        boolean byDeclared =
+                declared.isStored() && after.tuned() != null && after.release().kind() != ReleaseKind.TUNING;
+        Document untuned = declared.parseDeclared(current);
+        KeySet changed = keys.intersect(KeySet.between(byDeclared ? declared.parseDeclared(after) : written, untuned));
+        if (!byDeclared && after.release().kind() != ReleaseKind.NORMAL)
+            changed = changed.intersect(KeySet.between(written, now));
+        KeySet unlike = KeySet.between(byDeclared ? declared.parseDeclared(before) : old, untuned);
         KeySet disputed = changed.isWholeFile() && !unlike.isEmpty() ? changed : changed.intersect(unlike);
+        // A merge of lines cannot see a declared value below a tuned one.
+        if (disputed.overlaps(declared.compare(before, after).union(declared.compare(after, current))))
+            throw refuse("a later write has changed " + disputed);
         KeySet remaining = keys.without(changed).union(disputed);
         if (remaining.isEmpty() && !keys.isEmpty()) return Optional.empty();
 
-        DeclaredValues.Tuning tuning =
-                declared.restore(snapshot, before.release().number(), old.bytes(), remaining);
-        if (RollbackHistory.hasSameValues(after, current)) return Optional.of(new Restoration(before, tuning));
+        if (RollbackHistory.hasSameValues(after, current))
+            return Optional.of(new Restoration(before, declared.restore(before, old.bytes(), remaining)));
         Document result = new InverseEdit(old, written)
                 .applyTo(now, remaining, disputed)
                 .orElseThrow(() -> refuse(
@@ -72,7 +89,8 @@ public record Restoration(StoredRelease content, DeclaredValues.Tuning tuning) {
         if (!disputed.isEmpty() && result.bytes().equals(now.bytes())) return Optional.empty();
         UndefinedPlaceholders.warn(snapshot, old, now, result);
         return Optional.of(new Restoration(
-                before.withText(result.bytes()).withBindings(restoreReferences(before, after, current)), tuning));
+                before.withText(result.bytes()).withBindings(restoreReferences(before, after, current)),
+                declared.restore(before, result.bytes(), remaining)));
     }
 
     /** A reference gets its earlier value only if the write changed it, or the current release lacks it. */

@@ -66,7 +66,7 @@ public final class RollbackHistory {
     }
 
     /** Returns the current release, or the one before the tuning steps that have led to it. */
-    static StoredRelease findLastWrite(FileSnapshot snapshot) {
+    public static StoredRelease findLastWrite(FileSnapshot snapshot) {
         StoredRelease last = snapshot.readRelease(snapshot.current());
         for (int step = 0; step < TUNING_STEPS_MAX && last.release().kind() == ReleaseKind.TUNING; step++) {
             StoredRelease parent = snapshot.findRelease(last.release().parent()).orElse(null);
@@ -121,6 +121,7 @@ public final class RollbackHistory {
     static boolean hasSameValues(StoredRelease one, StoredRelease other) {
         return one.release().sha256().equals(other.release().sha256())
                 && one.bindings().equals(other.bindings())
+                && one.compareTuning(other).isEmpty()
                 && one.declaredFormat() == other.declaredFormat();
     }
 }

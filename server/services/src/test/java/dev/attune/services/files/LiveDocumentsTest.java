@@ -34,7 +34,7 @@ final class LiveDocumentsTest {
                 new Release(1, ReleaseKind.ROLLBACK, "ada", "", 1, 1, 0, Digests.sha256(text), Digests.md5(text), text);
         return LiveDocuments.parse(
                 FILE,
-                new StoredRelease(release, Map.of(), false, false, format, false, LayerFacts.NONE),
+                new StoredRelease(release, Map.of(), false, false, format, false, LayerFacts.NONE, null),
                 ParseLimits.DEFAULT);
     }
 }

@@ -31,6 +31,7 @@ import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.pipeline.WritePipeline;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +45,24 @@ import java.util.function.BiFunction;
 public final class SteppedRollouts {
     private final KeyspaceClient reads;
     private final Clock clock;
-    private final TransitionWriter writer;
+    private TransitionWriter writer;
     private BiFunction<Rollout, Transition, Transition> placement = (rollout, transition) -> transition;
 
     public SteppedRollouts(KeyspaceClient reads, Audit audit, Clock clock) {
         this.reads = reads;
         this.clock = clock;
         this.writer = new TransitionWriter(reads, audit, clock, new RolloutMetrics(), record -> Set.of());
+    }
+
+    /** Plans queued rollouts again when they start, as a node does. */
+    public void startQueuedThrough(WritePipeline pipeline) {
+        writer = new TransitionWriter(
+                reads,
+                new Audit(clock),
+                clock,
+                new RolloutMetrics(),
+                record -> Set.of(),
+                Optional.of(new QueuedStart(reads, pipeline)));
     }
 
     /** Keeps the instances whose canary rule overrides a rollout out of its stages, as the controller does. */

@@ -42,6 +42,7 @@ import dev.attune.services.changes.ChangeService;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.PinnedValues;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -99,7 +100,8 @@ public final class ApplyService {
         this.pipelines = pipelines;
         this.pipeline = pipelines.apply(keyspace);
         this.declared = declared;
-        this.services = new FilePreparer.Services(store, pipeline, declared, secrets, rollouts);
+        this.services = new FilePreparer.Services(
+                store, pipeline, declared, new PinnedValues(store, audit::millis), secrets, rollouts);
         this.settings = settings;
         this.audit = audit;
         this.secretReads = new SecretReadLog(store, audit);
@@ -186,7 +188,7 @@ public final class ApplyService {
         List<FileDrift> files = request.files().stream()
                 .map(desired -> {
                     Coordinate file = source.file(desired.path());
-                    return compareFile(preparer, file, desired, level, diffBytes, warnings)
+                    return compareFile(preparer, file, desired, diffBytes, warnings)
                             .withRollouts(preparer.describeRollouts(file));
                 })
                 .toList();
@@ -198,7 +200,6 @@ public final class ApplyService {
             FilePreparer preparer,
             Coordinate address,
             DesiredFile desired,
-            ReadLevel level,
             AtomicLong diffBytes,
             List<CodedWarning> warnings) {
         try {
@@ -212,10 +213,8 @@ public final class ApplyService {
                     && diffBytes.addAndGet((long) file.current().size()
                                     + file.content().size())
                             <= DIFF_BYTES_MAX;
-            return file.toDrift(
-                    withContents,
-                    declared.adoptsTunedValue(address, FilePreparer.decode(desired), level),
-                    each -> warnings.add(each.about(desired.path())));
+            return file.toDrift(withContents, each -> warnings.add(each.about(desired.path())));
+
         } catch (RuntimeException failure) {
             String problem = FilePreparer.describeRefusal(address, failure);
             return new FileDrift(
@@ -345,7 +344,9 @@ public final class ApplyService {
             preparer.endProtection(each);
             if (each.changesOnlyCiphers())
                 write(each.planOwnership(source, caller).stream().toList());
-            declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
+            // A change declares its values when it is released.
+            if (!each.needsRelease() || submitted.result().state().equals(ChangeState.RELEASED.name()))
+                declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
         }
         return submitted;
     }

@@ -28,6 +28,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.rollout.record.Phase;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.PinnedValues;
 import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -63,6 +64,7 @@ final class FilePreparer {
     private final ReadLevel level;
     private final WritePipeline pipeline;
     private final DeclaredValues tuning;
+    private final PinnedValues pins;
     private final Secrets secrets;
     private final Principal caller;
     private final SourceRef source;
@@ -82,6 +84,7 @@ final class FilePreparer {
             KeyspaceClient reads,
             WritePipeline pipeline,
             DeclaredValues tuning,
+            PinnedValues pins,
             Secrets secrets,
             RolloutOperations rollouts) {}
 
@@ -92,6 +95,7 @@ final class FilePreparer {
         this.tuning = services.tuning;
         this.secrets = services.secrets;
         this.rollouts = new SourceRollouts(reads, services.rollouts, source.environment(), source.changeKey(""));
+        this.pins = services.pins;
         this.caller = caller;
         this.source = source;
         this.emergencies = EmergencyValues.list(reads, source.environment(), level);
@@ -125,7 +129,8 @@ final class FilePreparer {
                 Bytes content = desired.base64() == null ? null : resolve(desired, stored, format, matcher).content;
                 for (FileRollout each : rollouts.find(file))
                     if (rollouts.isOwn(each.number())
-                            && !each.agreesWith(format, content == null ? null : matcher.reuse(content, each.text())))
+                            && !(each.agreesWith(format, content == null ? null : matcher.reuse(content, each.text()))
+                                    && each.isDeclaredBy(format, decode(desired))))
                         rollouts.markObsolete(each.number());
             } catch (AttuneException e) {
                 // An invalid file has no values. Preparing it reports why.
@@ -260,7 +265,27 @@ final class FilePreparer {
         Bytes declared = matcher.reuse(encrypted.bytes(), current);
         addedBytes += 2L * Math.max(0, declared.size() - given.size());
         return new Resolved(
-                stored.hasFormat(format) ? tuning.preview(file, declared, level) : declared, encrypted, transfer);
+                stored.hasFormat(format) ? keepServerValues(desired, stored, declared) : declared, encrypted, transfer);
+    }
+
+    private boolean storesDeclaredValues() {
+        return pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT);
+    }
+
+    private Bytes keepServerValues(DesiredFile desired, Stored stored, Bytes content) {
+        Bytes tuned = tuning.preview(stored.file, content, level);
+        return isOnlyValidated(desired) ? tuned : pins.keep(stored.file, toText(stored.current), tuned);
+    }
+
+    /** Returns the keys whose tuned values a file declares, except those that a rollout is about to declare. */
+    private List<String> listAdopted(DesiredFile desired, Coordinate file) {
+        if (desired.origin() == null || desired.base64() == null) return List.of();
+        List<String> keys = new ArrayList<>(tuning.listAdopted(file, decode(desired), level));
+        if (!keys.isEmpty())
+            for (FileRollout each : rollouts.find(file))
+                if (continuing.getOrDefault(file, Set.of()).contains(each.number()))
+                    keys.removeAll(each.findDeclarations().keySet());
+        return keys;
     }
 
     /** Returns what remains of a content beside the rollouts that deliver its values; empty if they deliver all of it. A null content is a deletion. */
@@ -298,7 +323,8 @@ final class FilePreparer {
                 stored.settings,
                 stored.managed.source(),
                 matcher,
-                PreparedFile.Effects.NONE);
+                PreparedFile.Effects.NONE,
+                listAdopted(desired, file));
         if (desired.base64() == null) {
             if (subtractRollouts(stored, format, null, matcher).isEmpty()
                     || stored.locks.stream().anyMatch(each -> each.release() == 0))
@@ -309,7 +335,9 @@ final class FilePreparer {
         }
         Resolved resolved = resolve(desired, stored, format, matcher);
         Bytes rest = subtractRollouts(stored, format, resolved.content, matcher).orElse(null);
-        if (rest == null || (stored.hasFormat(format) && rest.equals(current))) {
+        if (storesDeclaredValues() && !listAdopted(desired, file).isEmpty()) {
+            if (rest == null) rest = current;
+        } else if (rest == null || (stored.hasFormat(format) && rest.equals(current))) {
             // A current release whose instances have not confirmed it can still be rolled back.
             boolean open =
                     continuing.containsKey(file) || stored.locks.stream().anyMatch(lock -> lock.release() == base);
@@ -334,6 +362,9 @@ final class FilePreparer {
     private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
         List<CodedWarning> warnings = new ArrayList<>();
         if (file.desired().origin() != null) warnings.addAll(checkProtection(file, format));
+        if (storesDeclaredValues() && !file.declares().isEmpty())
+            warnings.add(WarningCode.TUNED_VALUE.with(
+                    "a tuned value becomes the declared value: " + String.join(", ", file.declares())));
         transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())
             warnings.add(WarningCode.SECRET_COPIED.with(

@@ -1,6 +1,8 @@
 package dev.attune.workflows.apply;
 
+import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.layers.KeyMerge;
 import dev.attune.config.layers.KeySet;
@@ -9,6 +11,9 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.record.Phase;
 import dev.attune.services.memory.NodeLimits;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +31,9 @@ public record FileRollout(
 
     /** Returns the keys that the rollout changes; the whole file if it changes only comments or their order. */
     public KeySet findKeys() {
-        KeySet keys = before == null || after == null ? KeySet.NONE : KeySet.between(parse(before), parse(after));
+        KeySet keys = before == null || after == null
+                ? KeySet.NONE
+                : KeySet.between(parse(before), parse(after)).union(before.compareTuning(after));
         return keys.isEmpty() ? KeySet.WHOLE_FILE : keys;
     }
 
@@ -36,6 +43,23 @@ public record FileRollout(
         if (content.equals(text())) return true;
         KeySet keys = findKeys();
         return !keys.isWholeFile() && !keys.overlaps(KeySet.between(parse(after), parse(format, content)));
+    }
+
+    /** Returns the declared values that the rollout changes below a value that stays. */
+    Map<String, String> findDeclarations() {
+        if (before == null || after == null) return Map.of();
+        return before.listRedeclared(after, file.file(), NodeLimits.parsing()).stream()
+                .collect(Collectors.toMap(KeyDiff.Entry::key, each -> Objects.requireNonNull(each.after())));
+    }
+
+    /** Returns whether a source has those values. Its content with the tuned values cannot show that. */
+    boolean isDeclaredBy(Format format, Bytes source) {
+        Map<String, String> declared = findDeclarations();
+        return declared.isEmpty()
+                || Documents.findKeys(file.file(), format, source, NodeLimits.parsing())
+                        .orElse(Map.of())
+                        .entrySet()
+                        .containsAll(declared.entrySet());
     }
 
     /** Returns a content that agrees with the rollout as a write beside it: with the current values for the rollout's keys. */

@@ -42,6 +42,7 @@ import java.util.function.Consumer;
  * @param settings the desired settings
  * @param storedSettings the current settings
  * @param effects what a release does beyond its diff
+ * @param declares the keys whose tuned values the source declares
  */
 record PreparedFile(
         DesiredFile desired,
@@ -54,7 +55,8 @@ record PreparedFile(
         FileSettings storedSettings,
         String source,
         SecretMatcher secrets,
-        Effects effects) {
+        Effects effects,
+        List<String> declares) {
     /**
      * What a release does that its diff does not show.
      *
@@ -71,7 +73,18 @@ record PreparedFile(
 
     PreparedFile with(Effects found) {
         return new PreparedFile(
-                desired, file, state, content, base, current, settings, storedSettings, source, secrets, found);
+                desired,
+                file,
+                state,
+                content,
+                base,
+                current,
+                settings,
+                storedSettings,
+                source,
+                secrets,
+                found,
+                declares);
     }
 
     /** Returns an unchanged file as the change that it is for the instances of an obsolete rollout. */
@@ -88,7 +101,8 @@ record PreparedFile(
                 storedSettings,
                 source,
                 secrets,
-                effects);
+                effects,
+                declares);
     }
 
     /** Returns the write that lets a source manage the file; empty for a deletion. */
@@ -114,17 +128,19 @@ record PreparedFile(
     FileEdit toItem() {
         return state == DriftState.DELETED
                 ? new FileEdit.Delete(file, base, false)
-                : new FileEdit.PutEncrypted(file, base, content, toEdit().settings(), secrets.supplied());
+                : new FileEdit.PutEncrypted(
+                        file, base, content, toEdit().settings(), secrets.supplied(), null, declares);
     }
 
     ChangeEdit toEdit() {
         return new ChangeEdit(
-                file.application(),
-                file.cluster(),
-                file.file(),
-                state == DriftState.DELETED,
-                base,
-                changesSettings() ? new SettingsEdit(storedSettings, settings) : null);
+                        file.application(),
+                        file.cluster(),
+                        file.file(),
+                        state == DriftState.DELETED,
+                        base,
+                        changesSettings() ? new SettingsEdit(storedSettings, settings) : null)
+                .declaring(declares);
     }
 
     boolean changesSettings() {
@@ -159,7 +175,7 @@ record PreparedFile(
     /** Returns the file as if its settings were not to change. */
     PreparedFile withoutSettings() {
         return new PreparedFile(
-                desired, file, state, content, base, current, settings, settings, source, secrets, effects);
+                desired, file, state, content, base, current, settings, settings, source, secrets, effects, declares);
     }
 
     /** Returns whether the content or the remaining settings need a change. */
@@ -222,9 +238,9 @@ record PreparedFile(
     }
 
     /** Returns the diff's two sides with masked secrets, unless they are binary or {@code withContents} is false. */
-    FileDrift toDrift(boolean withContents, boolean adoptsTunedValue, Consumer<CodedWarning> coded) {
-        // There is nothing to release, but the file must be submitted for the value to be recorded.
-        if (adoptsTunedValue && !needsRelease()) {
+    FileDrift toDrift(boolean withContents, Consumer<CodedWarning> coded) {
+        // Below level 6, there is nothing to release, but the file must be submitted for the value to be recorded.
+        if (!declares.isEmpty() && !needsRelease()) {
             CodedWarning adoption = WarningCode.TUNED_VALUE.with("a tuned value becomes the declared value");
             coded.accept(adoption);
             return new FileDrift(

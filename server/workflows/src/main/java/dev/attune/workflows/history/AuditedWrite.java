@@ -9,6 +9,8 @@ import dev.attune.config.change.Change;
 import dev.attune.config.release.FileKeys;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.keyspace.StoreView;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +85,23 @@ record AuditedWrite(
                 find(records, "file.emergency").isPresent(),
                 refusal,
                 write.awaited(),
-                files));
+                followRollout(view, environment, write.rollout(), files)));
+    }
+
+    /** A queued rollout gets its real releases when it starts, and audit records never change. */
+    private static List<Edit> followRollout(StoreView view, String environment, long rollout, List<Edit> files) {
+        if (rollout == 0 || files.get(0).action() == Action.RESTART) return files;
+        Map<Coordinate, FileMove> moves = view.get(RolloutKeys.record(environment, rollout)).stream()
+                .flatMap(stored -> RolloutRecordCodec.decodeRecord(stored.value()).plan().files().stream())
+                .collect(Collectors.toMap(FileMove::file, each -> each));
+        return files.stream()
+                .map(each -> {
+                    FileMove move = moves.get(each.file());
+                    return move == null || each.rule() != null
+                            ? each
+                            : new Edit(each.file(), each.action(), move.before(), move.after());
+                })
+                .toList();
     }
 
     private static Optional<AuditRecord> find(List<AuditRecord> records, String action) {

@@ -122,6 +122,8 @@ final class EditComparison {
         if ((before.isEmpty() && edit.before() != 0) || (after.isEmpty() && edit.after() != 0)) return Optional.empty();
         String name = edit.file().file();
         List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(parse(name, before), parse(name, after)));
+        if (before.isPresent() && after.isPresent())
+            keys.addAll(before.get().listRedeclared(after.get(), name, NodeLimits.parsing()));
         after.or(() -> before)
                 .ifPresent(any -> keys.addAll(KeyDiff.betweenProfiles(
                         name, any.formatOf(name), toContent(before), toContent(after), NodeLimits.parsing())));

@@ -18,6 +18,7 @@ import dev.attune.http.Reply;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Release;
@@ -105,6 +106,7 @@ final class InMemoryNode {
         history = new HistoryService(store, files.pipeline().rolloutIndex());
         policy = new SteppedPolicy(
                 millis,
+                files.publisher(),
                 signals -> new TuningServices(
                         store,
                         this::listInstances,
@@ -116,6 +118,7 @@ final class InMemoryNode {
                         new TuningMetrics(),
                         clock));
         rolloutService = parts.rollouts();
+        rollouts.startQueuedThrough(files.pipeline());
         mount(files, parts);
     }
 
@@ -229,6 +232,21 @@ final class InMemoryNode {
                 .release()
                 .text()
                 .toUtf8();
+    }
+
+    Response pin(int value, String message) {
+        try {
+            policy.overrides.pin(
+                    OPERATOR, locate(App.SHOP), Key.POOL.toString(), Optional.of(Integer.toString(value)), 0, message);
+            return Response.OK;
+        } catch (AttuneException e) {
+            return new Response(false, String.valueOf(e.getMessage()));
+        }
+    }
+
+    Response unpin() {
+        policy.overrides.unpin(OPERATOR, ENVIRONMENT, App.SHOP.toString(), Key.POOL.toString());
+        return Response.OK;
     }
 
     int readDeclared(Key key, int current) {

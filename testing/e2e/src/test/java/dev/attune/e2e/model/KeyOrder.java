@@ -110,7 +110,7 @@ final class KeyOrder {
                 .toList();
     }
 
-    private static boolean agree(List<Key> one, List<Key> other) {
+    static boolean agree(List<Key> one, List<Key> other) {
         return one.stream()
                 .filter(other::contains)
                 .toList()

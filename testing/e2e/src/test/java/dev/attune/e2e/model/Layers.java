@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 final class Layers {
     final Map<Instance, Write> rules = new EnumMap<>(Instance.class);
     final List<Write> rollouts = new ArrayList<>();
+
     Content declared = Content.FIRST;
     private final Map<Key, Integer> tuned = new EnumMap<>(Key.class);
 
@@ -42,25 +43,22 @@ final class Layers {
     }
 
     Snapshot snapshot() {
-        return new Snapshot(declared, stable());
+        return new Snapshot(declared, stable(), !tuned.isEmpty());
     }
 
     /** Lets the policy set its key. It waits while a rollout holds that. */
     Outcome tune(int value) {
-        if (rollouts.stream().anyMatch(rollout -> rollout.changes.containsKey(Key.POOL))
-                || stable().get(Key.POOL) == value) return Outcome.UNCHANGED;
+        if (rollouts.stream().anyMatch(rollout -> rollout.keys().contains(Key.POOL)) || stable().get(Key.POOL) == value)
+            return Outcome.UNCHANGED;
 
         tuned.put(Key.POOL, value);
         return Outcome.DONE;
     }
 
-    void restoreTuning(Snapshot then) {
-        declare(Map.of(Key.POOL, then.declared().get(Key.POOL)));
-        tuned.put(Key.POOL, then.stable().get(Key.POOL));
-    }
-
-    void declare(Map<Key, Integer> values) {
-        declared = declared.with(values);
-        tuned.keySet().removeAll(values.keySet());
+    void release(Write write) {
+        declared = declared.with(write.declaredValues());
+        if (!write.keys().contains(Key.POOL)) return;
+        if (write.belowTuned == Key.ABSENT) tuned.clear();
+        else tuned.put(Key.POOL, write.values.get(Key.POOL));
     }
 }

@@ -41,6 +41,10 @@ final class ProductDriver {
         node.reportInstances();
     }
 
+    Content readCurrent() {
+        return observer.readCurrent();
+    }
+
     void addPolicy() {
         send("PUT", "/apps/shop/files/pool.policy", SteppedPolicy.TEXT).requireSuccess();
     }
@@ -86,6 +90,21 @@ final class ProductDriver {
             case CANARY_RELEASE -> post(pathOf(step.instance()) + "/promote" + options);
             case CANARY_DROP -> send("DELETE", pathOf(step.instance()) + options, "");
             case STAGE -> stage(step, text);
+            case QUEUE ->
+                send(
+                        "POST",
+                        "/rollouts",
+                        toJson(Map.of(
+                                "message",
+                                step.message(),
+                                "files",
+                                listEdits(step, text, app -> Map.of()),
+                                "strategy",
+                                "atomic",
+                                "taken",
+                                "queue")));
+            case PIN -> node.pin(text.get(Key.POOL), step.message());
+            case UNPIN -> node.unpin();
             case ADVANCE -> post("/rollouts/" + observer.findRunningRollout(step.app()) + "/promote");
             case ABORT -> post("/rollouts/" + observer.findRunningRollout(step.app()) + "/abort");
             case FAIL_GUARD -> failGuard(observer.findRunningRollout(step.app()));

@@ -60,6 +60,14 @@ final class ProductObserver {
         return served;
     }
 
+    /** Returns the values of the current releases. */
+    Content readCurrent() {
+        Content all = Content.EMPTY;
+        for (App app : App.ALL)
+            all = all.with(read(app, node.readPointer(app).stable()).values());
+        return all;
+    }
+
     private int readDeclaredPool() {
         return node.readDeclared(
                 Key.POOL, read(App.SHOP, node.readPointer(App.SHOP).stable()).get(Key.POOL));
@@ -117,7 +125,7 @@ final class ProductObserver {
     }
 
     long findRunningRollout(App app) {
-        return rows.descendingMap().values().stream()
+        return rows.values().stream()
                 .filter(row -> row.result().outcome().equals("in-progress")
                         && row.files().stream().anyMatch(file -> file.file().equals(app.file)))
                 .findFirst()

@@ -12,6 +12,7 @@ final class ReferenceModel {
     private final RuleModel rules;
     private final UndoModel undos;
     private final SourceModel source;
+    private final QueueModel queue;
 
     ReferenceModel(Consumer<String> exceptions) {
         writes = new WriteModel(exceptions);
@@ -19,11 +20,14 @@ final class ReferenceModel {
         rules = new RuleModel(writes);
         undos = new UndoModel(writes);
         source = new SourceModel(writes);
+        queue = new QueueModel(writes);
     }
 
     /** Returns whether the step has something to act on. Other steps are skipped. */
     boolean canRun(Step step) {
+        if (!queue.allows(step)) return false;
         return switch (step.kind()) {
+            case QUEUE -> layers.findRollout(step.app()).isPresent() && !layers.declared.has(step.edit());
             case UNSET -> layers.declared.order().containsAll(step.edit().keySet());
             case STAGE -> changesEachFile(step, writes.plan(step, step.editedApps(), draft(step)).changes);
             case REQUEST -> changesEachFile(step, layers.stable().diff(draft(step), App.ALL));
@@ -56,9 +60,16 @@ final class ReferenceModel {
     Outcome run(Step step, Observation observed) {
         writes.observed = observed;
         undos.begin(step);
-        Content text = draft(step);
+        Outcome outcome = execute(step, draft(step));
+        queue.proceed(step);
+        return outcome;
+    }
+
+    private Outcome execute(Step step, Content text) {
         return switch (step.kind()) {
-            case SET, UNSET -> write(writes.plan(step, step.editedApps(), step.edit(), text), text);
+            case QUEUE -> queue.enqueue(writes.plan(step, step.editedApps(), text));
+            case UNPIN -> writes.pin.unpin();
+            case SET, UNSET, PIN -> write(writes.plan(step, step.editedApps(), step.edit(), text), text);
             case PUT -> write(writes.plan(step, step.editedApps(), text), text);
             case REQUEST ->
                 writes.release(
@@ -75,8 +86,8 @@ final class ReferenceModel {
             case UNDO_LAST -> undos.undoLast(step);
             case ROLLBACK -> undos.goBack(step, Set.of(step.app()));
             case ROLLBACK_TO -> undos.goBack(step, App.ALL);
-            case OVERLOAD -> layers.tune(Key.TUNED);
-            case RECOVER -> layers.tune(layers.declared.get(Key.POOL));
+            case OVERLOAD -> writes.pin.tune(Key.TUNED);
+            case RECOVER -> writes.pin.tune(layers.declared.get(Key.POOL));
             case COMMIT, REVERT -> source.commit(step);
             case RERUN -> source.apply(step);
             case RERUN_OLD -> Outcome.OLD_COMMIT;

@@ -44,16 +44,19 @@ final class SequenceRunner implements AutoCloseable {
             InMemoryNode node = createNode();
             source.reset(node, steps.stream().anyMatch(step -> step.kind() == StepKind.RERUN_OLD));
             ProductDriver product = new ProductDriver(node, source);
-            if (steps.stream().anyMatch(step -> step.kind() == StepKind.OVERLOAD)) product.addPolicy();
+            if (steps.stream().anyMatch(step -> step.kind() == StepKind.OVERLOAD || step.kind() == StepKind.PIN))
+                product.addPolicy();
             ReferenceModel model = new ReferenceModel(statistics::countException);
             StepChecker checker = new StepChecker(model.writes);
+            HistoryInvariant history = new HistoryInvariant();
             for (Step step : steps) {
                 if (!model.canRun(step) || !product.canRun(step)) continue;
                 ran.add(step);
                 Observation actual = product.run(step, model.draft(step));
                 Outcome expected = model.run(step, actual);
                 statistics.count(step.kind(), expected);
-                Optional<String> difference = checker.compare(expected, actual);
+                Optional<String> difference =
+                        history.check(step, product.readCurrent(), actual).or(() -> checker.compare(expected, actual));
                 if (difference.isPresent())
                     return Optional.of(new Difference(
                             ran,

@@ -30,9 +30,20 @@ final class SourceModel {
     boolean canRun(Step step) {
         if (step.kind() == StepKind.RERUN_OLD) return headWasApplied;
         Write write = writes.plan(step, App.ALL, withSecret(draft(step)));
-        return !step.has(Flag.STAGED)
-                || write.apps.stream()
-                        .noneMatch(app -> write.reverse(Set.of(app)).isEmpty());
+        return !step.has(Flag.STAGED) || write.apps.stream().noneMatch(app -> onlyMovesKeys(write, app));
+    }
+
+    private boolean onlyMovesKeys(Write write, App app) {
+        Set<Key> keys = write.reverse(Set.of(app)).keySet();
+        return keys.isEmpty()
+                || layers.findRollout(app)
+                        .filter(rollout -> rollout.keys().containsAll(keys)
+                                && !KeyOrder.agree(
+                                        rollout.order.stream()
+                                                .filter(key -> key.app == app)
+                                                .toList(),
+                                        write.order))
+                        .isPresent();
     }
 
     boolean awaitsApproval() {
@@ -57,11 +68,6 @@ final class SourceModel {
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
         Outcome outcome = release(write, wanted);
         if (outcome.succeeds) awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
-        if (layers.snapshot().isTuned(Key.POOL)
-                && head.get(Key.POOL) == Key.TUNED
-                && writes.allow(
-                        "the source declares the tuned value before its change is released",
-                        writes.observed.declaredPool() == Key.TUNED)) layers.declare(Map.of(Key.POOL, Key.TUNED));
         // A request whose rollout cannot start has still shown what the source has in its files.
         if (outcome.succeeds || writes.listHolding(write).isEmpty())
             for (App app : outcome.succeeds ? App.ALL : write.apps) writes.protection.noteApplied(write, app);
@@ -90,13 +96,14 @@ final class SourceModel {
         return wanted;
     }
 
-    /** The source only names the secret, and the server has its value. */
+    /** The source only names the secret, and the server has its value. A pinned value stays too. */
     private Content withSecret(Content source) {
-        return source.with(Map.of(Key.PASSWORD, layers.declared.get(Key.PASSWORD)));
+        return writes.pin.keepIn(source).with(Map.of(Key.PASSWORD, layers.declared.get(Key.PASSWORD)));
     }
 
     private boolean hasValuesOf(Write rollout, App app) {
-        return head.diff(head.with(rollout.changes), Set.of(app)).isEmpty();
+        Content source = writes.pin.keepIn(head);
+        return source.diff(source.with(rollout.values), Set.of(app)).isEmpty();
     }
 
     private Outcome release(Write write, Content text) {

@@ -69,7 +69,7 @@ final class StepChecker {
                 && row.keys().stream()
                         .filter(key -> write.apps.contains(key.app))
                         .collect(Collectors.toSet())
-                        .equals(write.changes.keySet());
+                        .equals(write.keys());
     }
 
     private Optional<String> compareHistory(List<Observation.Row> changed) {
@@ -82,8 +82,8 @@ final class StepChecker {
         for (Write write : model.history) {
             Observation.Row row = rows.get(write.step.number());
             Observation.Row expected =
-                    new Observation.Row(write.step.number(), write.state, write.changes.keySet(), write.isUndone());
-            if (!write.changes.isEmpty() && write.step.kind() != StepKind.CANARY_SET && !matches(row, write))
+                    new Observation.Row(write.step.number(), write.state, write.keys(), write.isUndone());
+            if (!write.keys().isEmpty() && write.step.kind() != StepKind.CANARY_SET && !matches(row, write))
                 return Optional.of("history: " + row + " (expected: " + expected + ")");
         }
         return Optional.empty();

@@ -57,7 +57,9 @@ final class StepGenerator {
             case COMMIT ->
                 drawEdit(keys.stream().filter(key -> key != Key.PASSWORD).toList()) + drawApplyFlags();
             case REVERT, RERUN -> drawApplyFlags();
-            case RERUN_OLD, OVERLOAD, RECOVER, TOGGLE_APPROVALS -> "";
+            case QUEUE -> drawValue(pick(app.keys()));
+            case PIN -> drawValue(Key.POOL);
+            case UNPIN, RERUN_OLD, OVERLOAD, RECOVER, TOGGLE_APPROVALS -> "";
         };
     }
 

@@ -16,6 +16,9 @@ enum StepKind {
     CANARY_DROP(2),
     /** Starts a staged rollout of whole files, which stays in its first stage. */
     STAGE(5),
+    /** Queues an atomic rollout of a whole file behind the running one. */
+    QUEUE(4),
+
     /** Lets the rollout of a file commit. */
     ADVANCE(6),
     ABORT(3),
@@ -30,7 +33,11 @@ enum StepKind {
     ROLLBACK(3),
     /** Rolls the environment back to the time before an earlier step. */
     ROLLBACK_TO(2),
-    /** Lets an hour pass, which ends all pins, and then makes the policy's condition hold. */
+    /** Sets the tuned key, and pins it without a time limit. */
+    PIN(1),
+    UNPIN(1),
+
+    /** Lets an hour pass, which ends the pin of a {@link #SET}, and then makes the policy's condition hold. */
     OVERLOAD(3),
     /** Lets an hour pass, and then clears the policy's condition. */
     RECOVER(2),

@@ -3,9 +3,11 @@ package dev.attune.e2e.model;
 import dev.attune.autopilot.tuning.engine.PolicySignals;
 import dev.attune.autopilot.tuning.engine.TuningHost;
 import dev.attune.autopilot.tuning.engine.TuningServices;
+import dev.attune.autopilot.tuning.service.OverrideService;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
+import dev.attune.services.publish.PublishService;
 import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.Selector;
@@ -35,15 +37,18 @@ final class SteppedPolicy implements PolicySignals {
 
     private static final MemberId NODE = new MemberId("n1");
     private static final List<String> REPORTERS = List.of("shop-1", "shop-2");
-    // One to verify the previous change, one to notice the condition, and one to act.
-    private static final int TICKS = 3;
+    // One to end a pin, one to verify the previous change, one to notice the condition, and one to act.
+    private static final int TICKS = 4;
 
     private final SignalStore metrics = new SignalStore("shop", SignalLimits.DEFAULT);
     private final AtomicLong millis;
     private final TuningHost host;
+    final OverrideService overrides;
 
-    SteppedPolicy(AtomicLong millis, Function<PolicySignals, TuningServices> services) {
+    @SuppressWarnings("NullAway") // Only pauses need the queries.
+    SteppedPolicy(AtomicLong millis, PublishService publisher, Function<PolicySignals, TuningServices> services) {
         this.millis = millis;
+        this.overrides = new OverrideService(services.apply(this), null, publisher);
         this.host = new TuningHost(
                 services.apply(this),
                 () -> new LogStatus(

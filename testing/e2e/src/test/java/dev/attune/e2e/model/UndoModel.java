@@ -25,14 +25,16 @@ final class UndoModel {
 
     void begin(Step step) {
         for (Write each : writes.history)
-            if (each.state == Write.State.ROLLED_BACK) stopSteps.putIfAbsent(each, beforeSteps.lastKey());
+            if (each.state == Write.State.ROLLED_BACK || each.state == Write.State.REFUSED)
+                stopSteps.putIfAbsent(each, beforeSteps.lastKey());
         beforeSteps.put(step.number(), layers.snapshot());
     }
 
     /** Returns the write that a rollback without a number undoes. */
     Optional<Write> findLast(App app) {
-        return writes.findLast(write ->
-                write.state != Write.State.ROLLED_BACK && (write.apps.contains(app) || write.stoppedIn.contains(app)));
+        return writes.findLast(write -> write.state != Write.State.ROLLED_BACK
+                && write.state != Write.State.REFUSED
+                && (write.apps.contains(app) || write.stoppedIn.contains(app)));
     }
 
     /** A rollback without a number repeats no stop or rollback, and stays in its application. */
@@ -55,22 +57,19 @@ final class UndoModel {
             return writes.release(new Write(step, Set.of(), Map.of(), layers.snapshot()), false);
         if (!write.isReleased() || write.apps.isEmpty()) return Outcome.NOTHING_TO_DO;
 
-        Map<Key, Integer> values = new EnumMap<>(write.reverse(write.apps));
+        Map<Key, Integer> values = write.reverse(write.apps);
         Set<App> apps = EnumSet.copyOf(write.apps);
-        for (Key key : write.changes.keySet()) {
-            Map<Key, Integer> written = Map.of(key, Objects.requireNonNull(write.changes.get(key)));
-            if (layers.declared.has(written)
-                    || writes.allow(
-                            "a rollback is undone although its value is only a tuned one",
-                            write.step.kind().rollsBack() && layers.stable().has(written))) continue;
-            if (!values.remove(key, layers.declared.get(key))) return Outcome.CHANGED_SINCE;
+        for (Key key : write.keys()) {
+            int declared = layers.declared.get(key);
+            if (Objects.equals(write.declaredValues().get(key), declared)) continue;
+            if (write.before.declared().get(key) != declared) return Outcome.CHANGED_SINCE;
+            values.remove(key);
             if (key.app.keys().stream().noneMatch(values::containsKey)) apps.remove(key.app);
         }
         if (apps.isEmpty()) return Outcome.CHANGED_SINCE;
 
-        Write undo = writes.plan(step, apps, values, writes.observed.stableOrder(layers));
-        if (undo.changes.isEmpty() && writes.mayRefuse("a rollback that changes no value"))
-            return Outcome.NOTHING_TO_DO;
+        Write undo = writes.planRestoring(step, apps, values, writes.observed.stableOrder(layers), write.before);
+        if (undo.keys().isEmpty() && writes.mayRefuse("a rollback that changes no value")) return Outcome.NOTHING_TO_DO;
         if (step.kind() == StepKind.UNDO_ROLLOUT
                 && !writes.listHolding(undo).isEmpty()
                 && writes.mayRefuse("the rollback of a rollout whose keys another one holds"))
@@ -92,17 +91,16 @@ final class UndoModel {
     Outcome goBack(Step step, Set<App> apps) {
         Snapshot then = Objects.requireNonNull(beforeSteps.get(step.target()));
         Content wanted = then.declared();
-        if (step.kind() == StepKind.ROLLBACK_TO && !step.has(Flag.SECRETS))
+        if (step.kind() == StepKind.ROLLBACK_TO
+                && !step.has(Flag.SECRETS)
+                && wanted.get(Key.PASSWORD) != layers.declared.get(Key.PASSWORD))
             wanted = wanted.with(Map.of(Key.PASSWORD, findRotatedPassword(step.target())));
         Map<Key, Integer> values = layers.declared.diff(wanted, apps);
-        // Tuning stays, unless somebody has declared the key since. Then the value that instances had is declared.
+        // Tuning stays, unless somebody has declared the key since.
         if (apps.contains(App.SHOP)
-                && then.isTuned(Key.POOL)
-                && (values.containsKey(Key.POOL)
-                        || writes.listReleased(App.SHOP, step.target()).stream()
-                                .anyMatch(write -> write.changes.containsKey(Key.POOL))))
+                && (values.containsKey(Key.POOL) || !layers.snapshot().byPolicy()))
             values.put(Key.POOL, then.stable().get(Key.POOL));
-        Write rollback = writes.plan(step, apps, values, wanted);
+        Write rollback = writes.planRestoring(step, apps, values, wanted, then);
         List<Write> later = layers.listRollouts(rollout -> rollout.writesAnyOf(apps) && beganLater(rollout, step));
         if (rollback.apps.isEmpty() && later.isEmpty() && writes.mayRefuse("a rollback that changes no value"))
             return Outcome.NOTHING_TO_DO;
@@ -121,18 +119,15 @@ final class UndoModel {
         if (!urgent && writes.needsApprovals) return Outcome.NEEDS_APPROVAL;
         if (!urgent && !toStop.containsAll(writes.listHolding(rollback))) return Outcome.HELD_BY_ROLLOUT;
         toStop.forEach(rollout -> writes.stopBy(rollback, rollout));
-        Outcome outcome = writes.release(rollback, urgent);
-        writes.mayKeepDeclared(rollback, "a rollback");
-        return outcome;
+        return writes.release(rollback, urgent);
     }
 
     private boolean reversesLastWrite(Write rollback, App app) {
         Map<Key, Integer> values = new EnumMap<>(rollback.values);
         values.keySet().retainAll(app.keys());
-        return values.isEmpty()
-                || writes.findLast(write -> write.isReleased() && write.apps.contains(app))
-                        .filter(last -> last.reverse(Set.of(app)).equals(values))
-                        .isPresent();
+        return writes.findLast(write -> write.isReleased() && write.apps.contains(app))
+                .filter(last -> last.reverse(Set.of(app)).equals(values))
+                .isPresent();
     }
 
     private boolean isPreviousText(Snapshot then, App app) {
@@ -169,7 +164,10 @@ final class UndoModel {
                     .keySet();
             boolean secretStays =
                     app == App.SHOP && write.changes.containsKey(Key.PASSWORD) && !gone.contains(Key.PASSWORD);
-            if (!gone.isEmpty() && !secretStays)
+            boolean declarationGone = app == App.SHOP
+                    && write.keys().contains(Key.POOL)
+                    && !Objects.equals(write.declaredValues().get(Key.POOL), layers.declared.get(Key.POOL));
+            if ((!gone.isEmpty() || declarationGone) && !secretStays)
                 write.undoneBy
                         .computeIfAbsent(rollback, any -> EnumSet.noneOf(App.class))
                         .add(app);

@@ -1,6 +1,7 @@
 package dev.attune.e2e.model;
 
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ final class Write {
     enum State {
         IN_PROGRESS,
         RELEASED,
+        REFUSED,
         ROLLED_BACK
     }
 
@@ -36,6 +38,9 @@ final class Write {
     /** The order that it gives the keys. */
     List<Key> order = List.of();
 
+    /** The declared value of the tuned key, if this rollback restores a value of the policy. */
+    int belowTuned = Key.ABSENT;
+
     State state = State.RELEASED;
     /** The number of the step in which it took effect. */
     int time;
@@ -53,12 +58,31 @@ final class Write {
 
     /** Returns the earlier values of the keys that it changed in some files. */
     Map<Key, Integer> reverse(Set<App> in) {
-        return before.stable().with(changes).diff(before.stable(), in);
+        Map<Key, Integer> earlier = new EnumMap<>(Key.class);
+        for (Key key : keys())
+            if (in.contains(key.app)) earlier.put(key, before.stable().get(key));
+        return earlier;
+    }
+
+    Map<Key, Integer> declaredValues() {
+        Map<Key, Integer> declared = new HashMap<>(values);
+        if (belowTuned != Key.ABSENT) declared.replace(Key.POOL, belowTuned);
+        return declared;
+    }
+
+    /** Returns the keys that get another value, or another declared value. */
+    Set<Key> keys() {
+        Set<Key> keys = EnumSet.noneOf(Key.class);
+        keys.addAll(changes.keySet());
+        keys.addAll(before.declared()
+                .diff(before.declared().with(declaredValues()), App.ALL)
+                .keySet());
+        return keys;
     }
 
     /** Returns its changes, or the value of a {@code set} even if that is current. */
     Map<Key, Integer> namedValues() {
-        return step.kind() == StepKind.SET ? values : changes;
+        return step.kind() == StepKind.SET || step.kind() == StepKind.PIN ? values : changes;
     }
 
     /** Returns whether all instances got it. */

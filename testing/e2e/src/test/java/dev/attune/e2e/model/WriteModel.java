@@ -1,7 +1,7 @@
 package dev.attune.e2e.model;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 final class WriteModel {
     final Layers layers = new Layers();
     final Protection protection = new Protection();
+    final PinModel pin = new PinModel(layers);
     final KeyOrder order;
     /** The writes, oldest first. A rollout moves to the end when it commits. */
     final List<Write> history = new ArrayList<>();
@@ -47,25 +48,24 @@ final class WriteModel {
 
     /** Returns the write of these values, with the order of a text. */
     Write plan(Step step, Set<App> apps, Map<Key, Integer> values, Content text) {
+        return plan(step, apps, values, text, Key.ABSENT);
+    }
+
+    /** Returns the write that gives these keys their earlier values. A value of the policy remains one. */
+    Write planRestoring(Step step, Set<App> apps, Map<Key, Integer> values, Content text, Snapshot then) {
+        return plan(step, apps, values, text, then.byPolicy() ? then.declared().get(Key.POOL) : Key.ABSENT);
+    }
+
+    private Write plan(Step step, Set<App> apps, Map<Key, Integer> values, Content text, int belowTuned) {
         Content next = layers.stable().with(values).startingWith(text.order());
         Set<App> changed = EnumSet.noneOf(App.class);
         for (App app : apps) if (!layers.stable().describe(app).equals(next.describe(app))) changed.add(app);
         Write write = new Write(step, changed, values, layers.snapshot());
         write.addressed = apps;
         write.order = next.order();
+        write.belowTuned = belowTuned;
+        write.keys().forEach(key -> changed.add(key.app));
         return write;
-    }
-
-    /** Accepts that a write which has the tuned value leaves the declared one as it was. */
-    void mayKeepDeclared(Write write, String situation) {
-        int former = write.before.declared().get(Key.POOL);
-        boolean hidden = write.before.isTuned(Key.POOL)
-                && !write.changes.containsKey(Key.POOL)
-                && layers.declared.get(Key.POOL) != former;
-        if (hidden
-                && allow(
-                        "the declared value below a tuned one stays after " + situation,
-                        observed.declaredPool() == former)) layers.restoreTuning(write.before);
     }
 
     boolean lacksApproval(Step step) {
@@ -73,8 +73,9 @@ final class WriteModel {
     }
 
     List<Write> listHolding(Write write) {
-        Set<Key> keys = write.namedValues().keySet();
-        return layers.listRollouts(rollout -> rollout.changesAnyOf(keys));
+        Set<Key> keys = write.keys();
+        keys.addAll(write.namedValues().keySet());
+        return layers.listRollouts(rollout -> !Collections.disjoint(rollout.keys(), keys));
     }
 
     /** Releases a write to all instances. Only an urgent one may set the keys of a rollout, which stops that. */
@@ -83,7 +84,8 @@ final class WriteModel {
         if (!holding.isEmpty() && !urgent) return Outcome.HELD_BY_ROLLOUT;
         holding.forEach(rollout -> stopBy(write, rollout));
         protection.noteRelease(write);
-        layers.declare(write.values);
+        layers.release(write);
+        pin.noteRelease(write);
         history.add(write);
         if (!write.stoppedIn.isEmpty()) return Outcome.STOPS_ROLLOUT;
         return write.apps.isEmpty() ? Outcome.UNCHANGED : Outcome.DONE;
@@ -97,11 +99,6 @@ final class WriteModel {
 
     Outcome startRollout(Write write, Content text) {
         if (!layers.listRollouts(rollout -> rollout.writesAnyOf(write.apps)).isEmpty()) return Outcome.HELD_BY_ROLLOUT;
-        // A value that all instances have already is no part of the rollout.
-        Map<Key, Integer> current = new EnumMap<>(write.values);
-        current.keySet().removeAll(write.changes.keySet());
-        layers.declare(current);
-        write.values.keySet().removeAll(current.keySet());
         write.state = Write.State.IN_PROGRESS;
         write.audience = observed.canaries();
         layers.rollouts.add(write);

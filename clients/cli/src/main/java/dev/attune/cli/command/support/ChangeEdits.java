@@ -24,8 +24,12 @@ import org.jspecify.annotations.Nullable;
  * Builds the edits of a change request. Each reads its base release first, so a concurrent release causes a conflict.
  *
  * @param plaintext whether an unmarked value stays in plaintext although it replaces a secret
+ * @param declares whether to name the edited keys, so that a value which a policy has set already becomes the declared one
  */
-public record ChangeEdits(ApiClient client, boolean plaintext) {
+public record ChangeEdits(ApiClient client, boolean plaintext, boolean declares) {
+    public ChangeEdits(ApiClient client, boolean plaintext) {
+        this(client, plaintext, false);
+    }
     /** Returns an edit that replaces or creates a file, and keeps its tuned values. */
     public ChangeRequest.Edit put(Coordinate file, byte[] content) {
         long base = readBase(file);
@@ -42,12 +46,18 @@ public record ChangeEdits(ApiClient client, boolean plaintext) {
         var request = ApiRequest.json(
                 "POST", ApiPath.file(file).resolve("draft", "edit"), new DraftRequest(null, null, null, keys));
         DraftResponse draft = client.call(request, DraftResponse.class).body();
-        return toEdit(
+        ChangeRequest.Edit edit = toEdit(
                 file,
                 base,
                 draft.base64() == null
                         ? Objects.requireNonNull(draft.text()).getBytes(StandardCharsets.UTF_8)
                         : Base64.getDecoder().decode(draft.base64()));
+        return declares
+                ? edit.declaring(keys.stream()
+                        .filter(each -> each.profile() == null)
+                        .map(DraftRequest.Edit::key)
+                        .toList())
+                : edit;
     }
 
     /** Returns the edit of a default file, followed by edits that change the same keys in its overlays. */

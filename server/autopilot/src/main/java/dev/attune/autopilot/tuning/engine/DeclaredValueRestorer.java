@@ -17,6 +17,7 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.TuningRecord;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.PlannedWrites;
@@ -110,7 +111,7 @@ final class DeclaredValueRestorer {
     private List<Coordinate> listFiles(PolicyId id) {
         return app.find(id.name())
                 .map(each -> List.of(each.target()))
-                .orElseGet(() -> DeclaredValues.listFiles(services.reads(), view.environment(), view.application()));
+                .orElseGet(() -> TuningRecord.listFiles(services.reads(), view.environment(), view.application()));
     }
 
     private boolean hasActingPolicy(Coordinate file, String key) {
@@ -136,7 +137,7 @@ final class DeclaredValueRestorer {
                 .when(leadership.fence())
                 .when(snapshot.unchanged(TuneKeys.state(id)))
                 .when(snapshot.requireNoNewOverride(id, change.key()))
-                .write(DeclaredValues.planChange(
+                .write(TuningRecord.planChange(
                         services.reads(),
                         file,
                         change.file().release(),

@@ -34,7 +34,6 @@ import java.util.Optional;
  * @param urgent whether its next change turns a flag off, which waits for no rollout
  */
 record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, boolean emergency, boolean urgent) {
-    private static final String BY_HAND = "set by hand";
 
     GuardInputs(TuningServices services, PolicyContext at, long nowMillis) {
         this(services, at, nowMillis, false, false);
@@ -124,15 +123,14 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     Optional<ManualOverride> handPin(TargetFile target, String key, boolean moved) {
         if (!moved || (target.kind() == ReleaseKind.TUNING && !continuesTuning())) return Optional.empty();
         String pin = at.snapshot().pinned(at.policy().id(), key, nowMillis);
-        if (!pin.isEmpty() && !pin.endsWith(BY_HAND)) return Optional.empty();
+        if (!pin.isEmpty() && !pin.endsWith(ManualOverride.BY_HAND)) return Optional.empty();
         return target.setting(key)
                 .filter(value ->
                         ManualValue.suspendsTuning(services.reads(), target.file(), key, value.text(), nowMillis))
-                .map(value ->
-                        new ManualOverride(target.author(), nowMillis, nowMillis + ManualValue.PIN_MILLIS, BY_HAND));
+                .map(value -> createPin(target.author(), target, value));
     }
 
-    /** Returns a pin if a user has set the key to the value that it had. That makes no release, so the author is unknown. */
+    /** Returns a pin if a user has set the key to the value that it had. That may make no release, so the author is unknown. */
     Optional<ManualOverride> pinUnchanged(TargetFile target, Setting current) {
         String key = at.policy().key();
         boolean isSet = continuesTuning()
@@ -141,9 +139,12 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 && ManualValue.suspendsTuning(services.reads(), target.file(), key, current.text(), nowMillis)
                 && DeclaredValues.findDeclared(services.reads(), target.file(), key, current.text())
                         .equals(current.text());
-        return isSet
-                ? Optional.of(new ManualOverride("a user", nowMillis, nowMillis + ManualValue.PIN_MILLIS, BY_HAND))
-                : Optional.empty();
+        return isSet ? Optional.of(createPin("a user", target, current)) : Optional.empty();
+    }
+
+    private ManualOverride createPin(String author, TargetFile target, Setting value) {
+        return new ManualOverride(author, nowMillis, nowMillis + ManualValue.PIN_MILLIS, ManualOverride.BY_HAND)
+                .holding(target.file(), value.text());
     }
 
     boolean continuesTuning() {

@@ -20,7 +20,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.TuningRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.notify.event.TuningAlert;
 import dev.attune.services.pipeline.Batch;
@@ -157,7 +157,7 @@ public final class PolicyChanges {
     }
 
     private Operation rememberDeclared(KeyChange change, List<String> outcomes) {
-        return DeclaredValues.planChange(
+        return TuningRecord.planChange(
                 services.reads(), change.file().file(), change.file().release(), change.key(), change.from(), outcomes);
     }
 

@@ -9,6 +9,7 @@ import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.TuningRecord;
 import dev.attune.services.policies.ManualOverride;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
@@ -108,13 +109,24 @@ final class PolicyIteration {
     /** Returns the policy's memory with the value that is declared now. An incident of a version that recorded none keeps its own. */
     private Memory recall(TargetFile file, Setting current) {
         Memory memory = at.state().remembered();
+        if (!memory.threshold().hasFired() && hasRestoredIncident(file))
+            return memory.withThreshold(ThresholdController.State.resumed(findDeclared(file, current), now));
         boolean isRecorded = memory.threshold().hasFired()
-                && DeclaredValues.listFiles(
+                && TuningRecord.listFiles(
                                 services.reads(),
                                 policy.id().environment(),
                                 policy.id().application())
                         .contains(file.file());
         return isRecorded ? memory.withDeclared(findDeclared(file, current)) : memory;
+    }
+
+    /** A threshold must return from a value that a rollback has restored. Any other policy of the key goes on from there by itself. */
+    private boolean hasRestoredIncident(TargetFile file) {
+        return at.app().tuning().stream()
+                        .filter(each -> each.target().equals(file.file())
+                                && each.spec().keys().contains(policy.key()))
+                        .allMatch(each -> each.spec().method() instanceof Method.ByThreshold)
+                && DeclaredValues.isRestored(services.reads(), file.file(), policy.key());
     }
 
     /** Returns whether somebody has just declared the value that a threshold had set, which changes nothing in the file. */

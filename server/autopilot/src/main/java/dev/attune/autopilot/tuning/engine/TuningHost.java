@@ -95,6 +95,7 @@ public final class TuningHost {
         want(app);
         orphans(leadership, app);
         canaries.note(app.view(), services.clock().millis());
+        if (new PinKeeper(services, leadership, app).update()) return;
         DeclaredValueRestorer restorer = new DeclaredValueRestorer(services, leadership, app);
         for (PolicyId each : restorer.listStopped())
             try {

@@ -79,7 +79,8 @@ public final class OverrideService {
     public Pinned pin(Principal caller, Coordinate file, String key, Optional<String> value, long seconds, String why) {
         caller.require(file, value.isEmpty() ? new Verb[] {Verb.RELEASE} : new Verb[] {Verb.EDIT, Verb.RELEASE});
         requireKey(key);
-        ManualOverride hold = hold(caller, seconds, why);
+        ManualOverride terms = hold(caller, seconds, why);
+        ManualOverride hold = value.map(each -> terms.holding(file, each)).orElse(terms);
         services.pipeline().rules().checkPin(caller, file.environment(), file.application(), key);
         String place = file.environment() + "/" + file.application();
         TransactionBuilder transaction = new TransactionBuilder()

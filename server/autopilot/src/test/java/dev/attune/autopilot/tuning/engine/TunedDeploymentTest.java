@@ -11,10 +11,12 @@ import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.PublishResult;
@@ -30,9 +32,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@ParameterizedClass(name = "tuned at level {0}, written at level {1}")
+@CsvSource({"5, 5", "5, 6", "6, 5", "6, 6"})
 class TunedDeploymentTest {
     private static final String REPOSITORY = "# sizes\nqueue:\n  size: 256\ncolor: red\n";
     private static final String POLICY =
@@ -50,13 +56,21 @@ class TunedDeploymentTest {
     private final TuningFixture fixture = new TuningFixture();
     private final TuningHost host = fixture.host(1);
 
+    @Parameter(0)
+    int firstLevel;
+
+    @Parameter(1)
+    int laterLevel;
+
     @BeforeEach
     void tuneInTwoSteps() {
+        fixture.keyspace.setCompatibilityLevel(firstLevel);
         deploy(REPOSITORY);
         fixture.put(TuningFixture.POLICIES, POLICY);
         fixture.signals.level("heap", 0.9);
         fixture.steps(host, 12);
         assertThat(fixture.value()).isEqualTo("150");
+        fixture.keyspace.setCompatibilityLevel(laterLevel);
     }
 
     @AfterEach
@@ -150,7 +164,7 @@ class TunedDeploymentTest {
     @Test
     void repositoryAdoptsTheTunedValue_laterTuningSurvives() {
         String adopted = REPOSITORY.replace("256", "150");
-        assertThat(deploy(adopted).created()).isFalse();
+        assertThat(deploy(adopted).created()).isEqualTo(laterLevel == 6);
         tuneTo("120");
 
         assertThat(deploy(adopted).tuned()).extracting(TunedKey::declared).containsExactly("150");
@@ -164,7 +178,8 @@ class TunedDeploymentTest {
         SourceRef source = new SourceRef("prod", "git");
         List<DesiredFile> files = desire(REPOSITORY.replace("256", "150"));
         DriftRequest comparison = new DriftRequest(null, files);
-        assertThat(apply.compare(TuningFixture.ANA, source, comparison).files()).allMatch(FileDrift::settingsChanged);
+        assertThat(apply.compare(TuningFixture.ANA, source, comparison).files())
+                .allMatch(each -> laterLevel == 6 ? each.kind() == DriftState.CHANGED : each.settingsChanged());
         apply.submit(TuningFixture.ANA, source, new SourceChangeRequest(null, "", true, true, files));
         tuneTo("120");
 
@@ -338,5 +353,69 @@ class TunedDeploymentTest {
 
         assertThat(fixture.value()).isEqualTo("150");
         assertThat(deploy("color: blue\n").created()).isFalse();
+    }
+
+    @Test
+    void requestWithTheTunedValue_declaresItOnlyWhenReleased() {
+        List<DesiredFile> files = desire(REPOSITORY.replace("256", "150").replace("red", "blue"));
+        String id = createApplyService()
+                .submit(
+                        TuningFixture.ANA,
+                        new SourceRef("prod", "git"),
+                        new SourceChangeRequest(null, "", false, false, files))
+                .result()
+                .id();
+        assertThat(findDeclared()).isEqualTo("256");
+
+        new ChangeService(
+                        fixture.reads,
+                        fixture.files.pipeline(),
+                        fixture.services.rollouts(),
+                        new Audit(fixture.clock),
+                        fixture.clock)
+                .release(TuningFixture.ANA, "prod", id);
+
+        assertThat(findDeclared()).isEqualTo("150");
+    }
+
+    private String findDeclared() {
+        return DeclaredValues.findDeclared(fixture.reads, TuningFixture.FILE, "queue.size", "150");
+    }
+
+    @Test
+    void unrelatedApply_keepsAPinnedValueOrEndsThePin() {
+        fixture.holds.pin(TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.of("99"), 7_200, "sale");
+
+        assertThat(applyAnotherKey()).contains(laterLevel == 6 ? "keeps its value" : "The pin ends");
+
+        assertThat(fixture.value()).isEqualTo(laterLevel == 6 ? "99" : "150");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void valueThatWasSet_isReplacedByApplyUnlessItIsPinned(boolean pinned) {
+        fixture.files
+                .publisher()
+                .set(TuningFixture.ANA, TuningFixture.FILE, "queue.size", "99", WriteOptions.because(""));
+        if (pinned) fixture.holds.pin(TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.empty(), 0, "");
+        fixture.steps(host, 1);
+        assertThat(nextRefusal()).isEqualTo("PINNED");
+
+        assertThat(applyAnotherKey()).contains("which is pinned");
+
+        String held = laterLevel == 6 ? "99" : "256";
+        assertThat(fixture.value()).isEqualTo(pinned ? held : "150");
+    }
+
+    /** Returns the warnings, after the policy has had time to act. */
+    private String applyAnotherKey() {
+        RequestWarnings warnings = new RequestWarnings();
+        warnings.collect(() -> createApplyService()
+                .submit(
+                        TuningFixture.ANA,
+                        new SourceRef("prod", "git"),
+                        new SourceChangeRequest(null, "", true, true, desire(REPOSITORY.replace("red", "blue")))));
+        fixture.steps(host, 12);
+        return warnings.list().toString();
     }
 }

@@ -1,0 +1,72 @@
+package dev.attune.autopilot.tuning.engine;
+
+import dev.attune.autopilot.tuning.state.AppPolicies;
+import dev.attune.autopilot.tuning.state.LeaderTerm;
+import dev.attune.autopilot.tuning.state.LoadedPolicy;
+import dev.attune.autopilot.tuning.state.TargetFile;
+import dev.attune.autopilot.tuning.state.TransactionBuilder;
+import dev.attune.autopilot.tuning.state.TuneKeys;
+import dev.attune.config.release.RolloutLock;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.files.PinnedValues;
+import dev.attune.services.policies.ManualOverride;
+import dev.attune.tuning.control.Setting;
+import java.util.Optional;
+
+/** Ends the pins whose values have been replaced. From level 6 on, it also gives a pin without a value the current one. Runs on the leader; blocks. */
+record PinKeeper(TuningServices services, LeaderTerm leadership, AppPolicies app) {
+    /** Returns whether a pin was changed, which outdates the snapshot. */
+    boolean update() {
+        for (LoadedPolicy policy : app.tuning())
+            for (String key : policy.spec().keys()) if (update(policy, key)) return true;
+        return false;
+    }
+
+    private boolean update(LoadedPolicy policy, String key) {
+        Coordinate file = policy.target();
+        Bytes stored = TuneKeys.pin(file.environment(), file.application(), key);
+        ManualOverride pin = app.snapshot()
+                .find(stored)
+                .map(each -> ManualOverride.decode(each.value()))
+                .orElse(null);
+        if (pin == null || !pin.holds(services.clock().millis())) return false;
+        String value = findSettledValue(file, key).orElse(null);
+        if (value == null) return false;
+
+        TransactionBuilder transaction = new TransactionBuilder()
+                .when(leadership.fence())
+                .when(app.snapshot().unchanged(stored));
+        if (pin.pinned() == null) {
+            if (!app.view().level().enables(Behavior.PINS_HOLD_VALUES)) return false;
+            transaction.put(stored, pin.holding(file, value).encode());
+        } else {
+            if (!pin.pinned().isIn(file)
+                    || new PinnedValues(services.reads(), services.clock()::millis).holds(pin, file, key, value))
+                return false;
+            transaction
+                    .write(Operation.Delete.of(stored))
+                    .write(services.audit()
+                            .record(
+                                    policy.id().principal(),
+                                    "tune.unpin",
+                                    file.environment() + "/" + file.application() + " " + key,
+                                    "the pinned value was replaced"));
+        }
+        return services.reads().run(transaction.txn()).succeeded();
+    }
+
+    /** Returns nothing while a write or a rollout may still change the value. */
+    private Optional<String> findSettledValue(Coordinate file, String key) {
+        boolean open = app.view()
+                .present(file)
+                .filter(pointer -> pointer.locks().stream().anyMatch(RolloutLock::isOfWrite))
+                .isPresent();
+        if (open || services.findHolder(app.view(), file, key) != 0) return Optional.empty();
+        return TargetFile.find(services.cachedPolicies(), app.view(), file)
+                .flatMap(each -> each.setting(key))
+                .map(Setting::text);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.attune.services.files;
+
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.http.RequestWarnings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.policies.ManualOverride;
+import dev.attune.services.policies.OverrideKind;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/** A pin holds the value that was pinned, or one that a person has set since. With any other value, it ends. Thread-safe; blocks. */
+public final class PinnedValues {
+    private final KeyspaceClient store;
+    private final LongSupplier millis;
+
+    public PinnedValues(KeyspaceClient store, LongSupplier millis) {
+        this.store = store;
+        this.millis = millis;
+    }
+
+    public boolean holds(ManualOverride pin, Coordinate file, String key, String value) {
+        ManualOverride.Pinned pinned = pin.pinned();
+        return pinned == null
+                || pinned.value().equals(value)
+                || ManualValue.wasSetSince(store, file, key, value, pin.sinceMillis());
+    }
+
+    /** Returns the content of a source with the values that {@code tune pin} holds, and warns of each one that it changes. Needs level 6. */
+    public Bytes keep(Coordinate file, Bytes current, Bytes source) {
+        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.PINS_HOLD_VALUES)) return source;
+        Map<String, ManualOverride> pins = list(file);
+        if (pins.isEmpty()) return source;
+        Map<String, String> present = DeclaredValues.parseKeys(file, current);
+        Map<String, String> wanted = DeclaredValues.parseKeys(file, source);
+        Bytes kept = source;
+        for (Map.Entry<String, ManualOverride> each : pins.entrySet()) {
+            String key = each.getKey();
+            ManualOverride pin = each.getValue();
+            String value = present.get(key);
+            if (value == null
+                    || value.equals(wanted.get(key))
+                    || pin.pinned() == null
+                    || pin.why().equals(ManualOverride.BY_HAND)
+                    || !holds(pin, file, key, value)) continue;
+            kept = KeyEdits.set(file.file(), kept, key, value, NodeLimits.parsing());
+            RequestWarnings.add(
+                    WarningCode.PINNED_VALUE,
+                    key + " of " + file + " keeps its value, which is pinned " + pin.words()
+                            + ". To let the source set it, run: " + toUnpinCommand(file, key));
+        }
+        return kept;
+    }
+
+    /** Warns if a write gives a pinned key a value that nobody has pinned. */
+    public void warnOfReplacement(Coordinate file, String key, String value) {
+        ManualOverride pin = list(file).get(key);
+        if (pin == null || ManualValue.wasSetSince(store, file, key, value, pin.sinceMillis())) return;
+        String text = "This replaces the value of " + key + " in " + file + ", which is pinned " + pin.words() + ". ";
+        if (pin.pinned() == null)
+            RequestWarnings.add(
+                    WarningCode.PINNED_VALUE,
+                    text + "The pin holds the new value until you run: " + toUnpinCommand(file, key));
+        else if (!holds(pin, file, key, value)) RequestWarnings.add(WarningCode.PINNED_VALUE, text + "The pin ends.");
+    }
+
+    private static String toUnpinCommand(Coordinate file, String key) {
+        return "attune tune unpin " + file.environment() + "/" + file.application() + " " + key;
+    }
+
+    /** Returns the active pins that may concern a file, by key. */
+    private Map<String, ManualOverride> list(Coordinate file) {
+        String prefix = OverrideKind.PIN
+                .key(List.of(file.environment(), file.application(), ""))
+                .toUtf8();
+        Map<String, ManualOverride> pins = new TreeMap<>();
+        for (KeyValue each : store.range(KeyRange.prefix(Bytes.utf8(prefix)), ReadLevel.STALE)) {
+            ManualOverride pin = ManualOverride.decode(each.value());
+            if (pin.holds(millis.getAsLong())
+                    && (pin.pinned() == null || pin.pinned().isIn(file)))
+                pins.put(each.key().toUtf8().substring(prefix.length()), pin);
+        }
+        return pins;
+    }
+}

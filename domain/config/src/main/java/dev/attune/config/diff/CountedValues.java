@@ -5,6 +5,7 @@ import dev.attune.config.format.Part;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +177,20 @@ final class CountedValues {
             kept.add(item);
         }
         return kept.size() == items.size() ? this : new CountedValues(kept);
+    }
+
+    /** Returns the values in whose place another content has a new one: in the same slot, and after the same value. */
+    Set<Value> findReplacedIn(CountedValues other) {
+        Map<Value, Integer> theirs = other.findPositions();
+        Set<Value> replaced = new HashSet<>();
+        findPositions().forEach((previous, position) -> {
+            Integer there = theirs.get(previous);
+            if (there == null || there + 1 == other.items.size() || position + 1 == items.size()) return;
+            Value own = items.get(position + 1).value;
+            Value next = other.items.get(there + 1).value;
+            if (own.slot.equals(next.slot) && count(own) == 1 && count(next) == 0) replaced.add(own);
+        });
+        return replaced;
     }
 
     /** Returns the position of each value that occurs once. A plain key goes by its name alone. */

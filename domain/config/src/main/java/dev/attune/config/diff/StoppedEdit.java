@@ -152,6 +152,7 @@ public final class StoppedEdit {
         private final CountedValues bad;
         private final CountedValues now;
         private final CountedValues wanted;
+        private final Set<Value> replaced;
         private final Set<String> unitsWithParts = new HashSet<>();
         private final Set<Repeat> repeats = new LinkedHashSet<>();
 
@@ -160,6 +161,7 @@ public final class StoppedEdit {
             bad = reader.apply(after);
             now = reader.apply(current);
             wanted = reader.apply(next);
+            replaced = good.findReplacedIn(bad);
         }
 
         boolean isEdited(String unit) {
@@ -200,12 +202,15 @@ public final class StoppedEdit {
 
         private void compareRemoved(String slot, List<Item> removed) {
             if (wanted.inSlot(slot).stream().anyMatch(Item::isPlainKey)) return;
-            Set<Value> values = removed.stream().map(Item::value).collect(Collectors.toSet());
+            Set<Value> values = removed.stream()
+                    .map(Item::value)
+                    .filter(each -> !replaced.contains(each))
+                    .collect(Collectors.toSet());
             // Somebody may have replaced the restored value since.
-            boolean replaced =
+            boolean changedSince =
                     values.stream().anyMatch(each -> Math.max(now.count(each), wanted.count(each)) < good.count(each));
             for (Item each : now.listSurplus(slot, wanted))
-                if (values.contains(each.value()) || (replaced && good.count(each.value()) == 0))
+                if (values.contains(each.value()) || (changedSince && good.count(each.value()) == 0))
                     repeats.add(Repeat.of(Action.REMOVES, each));
         }
 

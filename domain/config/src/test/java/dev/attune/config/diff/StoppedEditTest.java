@@ -44,6 +44,8 @@ class StoppedEditTest {
             a.yaml | {k: 10, m: 1} | m: 1 | {k: 12, m: 1} | m: 2 | REMOVES k=12
             a.yaml | {k: 10, m: 1} | m: 1 | {k: 10, m: 1} | {k: 15, m: 1} |
             a.yaml | l: [a, b] | l: [a] | l: [a, b] | l: [] | REMOVES l[1]=b
+            a.yaml | l: [a, b, c] | l: [a, x] | l: [a, b, c] | l: [a, z, c] |
+            a.yaml | l: [a, b, c] | l: [a, x] | l: [a, b, c] | l: [a, z] | REMOVES l[2]=c
             a.yaml | l: [a, b] | l: [a, b, a] | l: [a, b] | l: [a, b, c] |
             a.yaml | l: [a, b, a] | l: [a, a, b] | l: [a, b, a] | l: [a, a, b, c] | CHANGES l
             a.yaml | {in: 0, all: 1} | {all: 1, in: 0} | {in: 0, all: 1} | {all: 2, c: 0, in: 0} | MOVES all=2

@@ -150,7 +150,7 @@ final class LevelImpact {
         }
     }
 
-    private void add(Behavior behavior, String name) {
+    void add(Behavior behavior, String name) {
         if (counts.merge(behavior, 1, Integer::sum) <= LISTED_MAX)
             listed.computeIfAbsent(behavior, first -> new ArrayList<>()).add(name);
     }

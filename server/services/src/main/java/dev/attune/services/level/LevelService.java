@@ -21,6 +21,7 @@ import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.StoppedEdits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,10 @@ public final class LevelService {
                     files.applications(caller, environment, ReadLevel.STALE).names())
                 for (FileListing.Entry each : files.list(caller, environment, application, ReadLevel.STALE)
                         .files()) if (!each.pointer().isDeleted()) inspect(caller, each.file(), impact);
+        for (String environment : files.environments(caller, ReadLevel.STALE).names())
+            new StoppedEdits(store, environment, ReadLevel.STALE, caller.rights())
+                    .listFiles()
+                    .forEach(file -> impact.add(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY, file.toString()));
         return new LevelPreview(level.number(), NEWEST, impact.describe());
     }
 

@@ -28,6 +28,7 @@ final class StoppedEditsTest extends VotingFixture {
 
         assertThat(apply(0, "size=99\n", " --dry-run --fail-on-warning --accept-warning no-vote"))
                 .containsOnlyOnce("it adds `size=99`");
+        assertThat(ok("cluster level")).contains(environment + "/orders/default/app.properties");
         ok("cluster level 6");
         assertThat(apply(2, "size=99\n", "")).contains("it adds `size=99`", "--undo-rollback size");
         ok("cluster level 5");

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class GatewayDriver {
     private final InMemoryNode node;
     private final SourceFolder source;
-    private final boolean promotes;
+    final boolean promotes;
     private final Set<String> files = new TreeSet<>();
 
     GatewayDriver(InMemoryNode node, SourceFolder source, boolean promotes) {

@@ -22,6 +22,8 @@ final class GatewayIncident {
     private final List<Consumer<Gateway>> commits = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
     private String file;
+    // The commits after the harmful one that its undo has left in place.
+    private int survivors;
 
     GatewayIncident(long seed, InMemoryNode node, SourceFolder source) {
         this.random = new SplittableRandom(seed);
@@ -41,7 +43,7 @@ final class GatewayIncident {
         commits.add(harm::applyTo);
         if (random.nextBoolean()) stageAndStop();
         else releaseAndRollBack();
-        int stoppedEnd = commits.size();
+        int stoppedEnd = commits.size() - survivors;
         requireHarmless();
 
         String stoppedFile = file;
@@ -67,13 +69,20 @@ final class GatewayIncident {
 
     private void stageAndStop() throws Exception {
         deliver(Set.of(Flag.STAGED)).requireSuccess();
+        int rollout = 1;
+        // A promotion waits for the end of its obsolete rollout, but this node moves only between requests.
+        if (!product.promotes && random.nextBoolean()) {
+            log.add(commit("another team restarts the rollout", gateway -> gateway.get("search").backend = "busy"));
+            deliver(Set.of(Flag.STAGED)).requireSuccess();
+            rollout++;
+        }
         assertThat(product.readAllTexts()).as("the canary after %s", log).anyMatch(harm::isIn);
         if (random.nextBoolean()) {
-            stopTwice("/rollouts/1/abort");
+            stopTwice("/rollouts/" + rollout + "/abort");
             return;
         }
         log.add("a guard fails");
-        node.rollouts.judge(InMemoryNode.ENVIRONMENT, 1, VerdictRecord.Judgement.FAILED, "more errors");
+        node.rollouts.judge(InMemoryNode.ENVIRONMENT, rollout, VerdictRecord.Judgement.FAILED, "more errors");
         node.settle();
     }
 
@@ -83,8 +92,13 @@ final class GatewayIncident {
         requireDelivered("harmful commit", Set.of());
         String options = "?message=outage&emergency=" + random.nextBoolean();
         if (random.nextInt(3) == 0) {
-            stopTwice("/undo" + options + "&write="
-                    + product.readServed(file).get(0).revision());
+            long write = product.readServed(file).get(0).revision();
+            if (harm == HarmfulEdit.DEAD_BACKEND || harm == HarmfulEdit.DEAD_HOST) {
+                requireDelivered(
+                        commit("another team's route", gateway -> gateway.get("admin").backend = "later"), Set.of());
+                survivors++;
+            }
+            stopTwice("/undo" + options + "&write=" + write);
             return;
         }
         if (random.nextBoolean()) requireDelivered(commitUnrelated(), Set.of());

@@ -68,6 +68,22 @@ public final class KeyMerge {
         return combine(base, theirs, mine, own).filter(Merged::ordered).map(merged -> merged.content.bytes());
     }
 
+    /**
+     * Returns {@code written} with the lines of the keys that {@code layer} adds to the base, each in front of its next sibling. Unlike
+     * {@link #combine}, it never takes the order or the text of the layer, so the base may be another file. Empty if the lines do not fit.
+     */
+    public static Optional<Document> insert(Document base, Document written, Document layer) {
+        return KeyedText.attempt(() -> new KeyMerge(base, written, layer, KeySet.between(base, layer)))
+                .flatMap(KeyMerge::insertLines);
+    }
+
+    private Optional<Document> insertLines() {
+        return KeyedText.attempt(
+                        () -> correct(toText(align(false).ignoreCrossedLines().merge()), layer))
+                .filter(result -> result.listDifferences(expected).isEmpty() && result.hasOrderOf(written))
+                .map(KeyedText::content);
+    }
+
     private Optional<Merged> findBest() {
         // If both sides have reordered keys, the writer's order counts.
         boolean writerReorders = !written.hasOrderOf(base);
@@ -91,10 +107,16 @@ public final class KeyMerge {
     }
 
     private KeyedText mergeLines(boolean layerHosts) {
-        LineMerge merge = layerHosts
+        return toText(align(layerHosts).merge());
+    }
+
+    private LineMerge align(boolean layerHosts) {
+        return layerHosts
                 ? new LineMerge(base, layer, written, expected::containsKey, key -> !keys.contains(key))
                 : new LineMerge(base, written, layer, expected::containsKey, keys::contains);
-        List<Line> lines = merge.merge();
+    }
+
+    private KeyedText toText(List<Line> lines) {
         List<String> texts = written.content().format() == Format.JSON
                 ? separateMembers(lines)
                 : lines.stream().map(Line::text).toList();

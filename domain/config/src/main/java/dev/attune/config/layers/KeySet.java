@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ public final class KeySet {
 
     private static final int NAMED_MAX = 5;
     private static final int NAME_LENGTH_MAX = 200;
+    private static final Pattern FLAG_FIELD = Pattern.compile(
+            "(?s)^(flags[.\\[].+?)\\.(?:state|variants|defaultVariant|targeting|metadata)(?:[.\\[].*)?$");
 
     private final Set<ScopedKey> keys;
 
@@ -101,6 +104,13 @@ public final class KeySet {
         return intersect(new KeySet(content.documents().stream()
                 .flatMap(part -> part.keys().keySet().stream().map(key -> new ScopedKey(part.scope(), key)))
                 .filter(each -> !each.toUnit().equals(each))));
+    }
+
+    /** Returns the flags that these keys of a flag file belong to. The fields of a flag decide its value together. */
+    public KeySet toFlags() {
+        return new KeySet(keys.stream()
+                .map(each -> new ScopedKey(
+                        each.profile(), FLAG_FIELD.matcher(each.key()).replaceFirst("$1"))));
     }
 
     /** Returns each key as {@code KEY} or {@code PROFILE:KEY}. The name of the whole file is empty. */

@@ -5,6 +5,7 @@ import static dev.attune.config.layers.KeyedLines.ABSENT;
 import dev.attune.config.layers.KeyedLines.Line;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +27,8 @@ final class LineMerge {
     private final int[] guestInHost;
     // How the host has changed each indentation of the base.
     private final Map<String, String> indents = new TreeMap<>();
+    // The lines of the guest that give no addition its place.
+    private final BitSet unreliable = new BitSet();
 
     /** @param wanted selects the keys that the result must have */
     LineMerge(
@@ -73,6 +76,22 @@ final class LineMerge {
         Arrays.fill(inverse, ABSENT);
         for (int i = 0; i < indexes.length; i++) if (indexes[i] != ABSENT) inverse[indexes[i]] = i;
         return inverse;
+    }
+
+    /** If the host was not made from the base, a blank line may be matched across a key, and would take an addition there. */
+    LineMerge ignoreCrossedLines() {
+        int previousKey = -1;
+        for (int i = 0; i <= guest.size(); i++) {
+            if (i < guest.size() && (guest.get(i).key() == null || guestInHost[i] == ABSENT)) continue;
+            int from = previousKey < 0 ? 0 : guestInHost[previousKey];
+            int to = i < guest.size() ? guestInHost[i] : host.size();
+            for (int line = previousKey + 1; line < i; line++)
+                unreliable.set(
+                        line,
+                        guest.get(line).isCommentOrBlank() && (guestInHost[line] < from || guestInHost[line] > to));
+            previousKey = i;
+        }
+        return this;
     }
 
     List<Line> merge() {
@@ -145,6 +164,7 @@ final class LineMerge {
 
     /** A key that both have added may be anywhere in the host, and must not take its neighbors there. A new map does take its entries. */
     private boolean isAnchor(int index) {
+        if (unreliable.get(index)) return false;
         Line line = guest.get(index);
         return guestInBase[index] != ABSENT || (line.key() == null && !line.isCommentOrBlank());
     }

@@ -13,6 +13,7 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.layers.KeyMerge;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.KeyPath;
@@ -225,6 +226,65 @@ public final class KeyPromotion {
             if (equalsSource(wanted, changed)) return source;
             throw e;
         }
+    }
+
+    /** Works like {@link #apply}, which appends a new key to its map, but gives that key its position in the source if its lines fit there. */
+    public Document applyInOrder(List<KeyDifference> selected) {
+        Document appended = apply(selected);
+        if (target == null || listMisplaced(selected, appended).isEmpty()) return appended;
+        Set<String> added = listAdded(selected);
+        NavigableSet<String> others = new TreeSet<>(sourceIds);
+        others.removeAll(added);
+        try {
+            Document base = applyEdits(source, listRemovals(sourceKeys, others), Map.of());
+            Document edited = apply(selected.stream()
+                    .filter(each -> !added.contains(identify(each.profile(), each.key())))
+                    .toList());
+            return KeyMerge.insert(base, edited, source)
+                    .map(merged -> new TextCopier(source).copyComments(edited, merged))
+                    .filter(merged -> describeValues(merged).equals(describeValues(appended)))
+                    .orElse(appended);
+        } catch (AttuneException e) {
+            if (e.code() == ErrorCode.OVERLOADED) throw e;
+            return appended;
+        }
+    }
+
+    private Map<String, List<Object>> describeValues(Document content) {
+        DocumentStructure structure = new DocumentStructure(content);
+        Map<String, List<Object>> values = new LinkedHashMap<>();
+        index(content, structure)
+                .forEach((id, entry) ->
+                        values.put(id, List.of(entry.value(), entry.type(), structure.findShape(entry))));
+        return values;
+    }
+
+    /** Returns the new keys of a result that are behind a key which follows them in the source. */
+    public List<String> listMisplaced(List<KeyDifference> selected, Document result) {
+        Set<String> added = listAdded(selected);
+        if (target == null || added.isEmpty()) return List.of();
+        return new KeyOrder(sourceKeys, sourceStructure)
+                .listMisplaced(
+                        added, index(result, new DocumentStructure(result)).keySet());
+    }
+
+    /** Returns the keys with a wildcard that both files have, but at different positions. */
+    public List<String> listMovedWildcards() {
+        return new KeyOrder(sourceKeys, sourceStructure).listMovedWildcards(targetKeys.keySet());
+    }
+
+    /** Returns the ids of the new keys, except those in a list or a flag that the target has, which is copied in its order. */
+    private Set<String> listAdded(List<KeyDifference> selected) {
+        Set<String> added = new LinkedHashSet<>();
+        for (KeyDifference each : selected) {
+            KeyOutline.Entry from = each.source();
+            if (from == null || each.target() != null) continue;
+            boolean inExistingUnit = findUnit(from, true)
+                    .filter(unit -> hasWithin(targetIds, identify(unit.profile, KeyPath.join(unit.path))))
+                    .isPresent();
+            if (!inExistingUnit) added.add(identify(each.profile(), each.key()));
+        }
+        return added;
     }
 
     private static boolean needsMark(KeyDifference difference) {

@@ -116,6 +116,9 @@ public record CompatibilityLevel(int number) {
                 6,
                 "attune cluster doctor also fails for problems of applications, channels, rollouts and background tasks."),
         EVERY_WARNING_COUNTS(6, "--fail-on-warning fails on every warning that --accept-warning does not name."),
+        PROMOTION_FOLLOWS_SOURCE(
+                6,
+                "promote keeps the position of a new key, and stops any promoted rollout whose keys the source has changed or removed."),
         CHECKOUTS_KEEP_COMMIT(
                 6,
                 "apply checks the authors and the order of a modified checkout, and refuses a commit that its branch has left behind."),

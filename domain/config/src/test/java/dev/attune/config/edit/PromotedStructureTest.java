@@ -10,9 +10,12 @@ import dev.attune.config.promotion.KeyDifference;
 import dev.attune.config.promotion.KeyPromotion;
 import dev.attune.model.Bytes;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Promotions keep structure and list elements intact. The key {@code own} is always kept, and ¶ is a line break. */
 final class PromotedStructureTest {
@@ -58,6 +61,65 @@ xml ¦ <c><l name="b"/></c> ¦ <c><l name="a" own="p"/><l name="b"/></c> ¦ anot
         assertThatThrownBy(() -> promote(suffix, source, target)).hasMessageContaining(reason);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " ¦ ",
+            textBlock =
+                    """
+yaml ¦ r:¶  a: 1¶  # why¶  n: 1¶  z: 1¶own: s¶ ¦ own: p # mine¶r:¶    a: 2¶    # last¶    z: 1¶ ¦ own: p # mine¶r:¶    a: 1¶    # why¶    n: 1¶    # last¶    z: 1¶
+yaml ¦ r:¶  n:¶    l:¶    - x¶  z:¶    l:¶    - y¶ ¦ r:¶  own: 1¶  z:¶    l:¶    - y¶ ¦ r:¶  own: 1¶  n:¶    l:¶    - x¶  z:¶    l:¶    - y¶
+yaml ¦ a: 1¶b: 1¶n: 1¶z: 1¶ ¦ b: 1¶a: 1¶z: 1¶ ¦ b: 1¶a: 1¶n: 1¶z: 1¶
+yaml ¦ n: |¶  x¶  y¶own: s¶z: 1¶ ¦ z: 1¶ ¦ n: |¶  x¶  y¶z: 1¶
+yaml ¦ z: 1¶---¶spring.config.activate.on-profile: p¶n: 1¶z: 2¶ ¦ z: 1¶---¶spring.config.activate.on-profile: p¶z: 2¶ ¦ z: 1¶---¶spring.config.activate.on-profile: p¶n: 1¶z: 2¶
+properties ¦ n=1¶z=1¶own=s¶m=1¶ ¦ z=1¶own=p¶ ¦ n=1¶z=1¶own=p¶m=1¶
+json ¦ {¶ "n": {¶  "a": 1¶ },¶ "own": 1,¶ "m": 1¶} ¦ {¶ "own": 2¶} ¦ {¶ "n": {¶  "a": 1¶ },¶ "own": 2,¶ "m": 1¶}
+toml ¦ [r]¶n = 1¶z = 1¶ ¦ own = 1¶[r]¶z = 1¶ ¦ own = 1¶[r]¶n = 1¶z = 1¶
+toml ¦ [n]¶a = 1¶[z]¶a = 1¶ ¦ own = 1¶[z]¶a = 1¶ ¦ own = 1¶n.a = 1¶[z]¶a = 1¶
+xml ¦ <c>¶ <n>1</n>¶ <own>1</own>¶</c> ¦ <c>¶ <own>2</own>¶</c> ¦ <c>¶ <n>1</n>¶ <own>2</own>¶</c>
+""")
+    void newKey_keepsItsPosition_andNoOtherMoves(String suffix, String source, String target, String expected) {
+        assertThat(promote(suffix, source, target)).isEqualTo(expected.replace('¶', '\n'));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yaml", "json", "properties"})
+    void randomNewRules_getTheOrderOfTheSource(String suffix) {
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed);
+            List<Integer> all = List.of(0, 1, 2, 3, 4, 5, 6);
+            String source = formatRules(suffix, all, random);
+            String target = formatRules(
+                    suffix,
+                    all.stream().filter(id -> id == 5 || random.nextBoolean()).toList(),
+                    random);
+
+            Document result = parse(suffix, promote(suffix, source, target));
+
+            assertThat(KeyOutline.of(result))
+                    .as("seed %d: %s onto %s", seed, source, target)
+                    .map(KeyOutline.Entry::key)
+                    .isEqualTo(KeyOutline.of(parse(suffix, source)).stream()
+                            .map(KeyOutline.Entry::key)
+                            .toList());
+        }
+    }
+
+    /** Each file has its own values, indentation, line ends and empty lines. */
+    private static String formatRules(String suffix, List<Integer> ids, Random random) {
+        String rule =
+                switch (suffix) {
+                    case "yaml" -> ">r%d:¶>>to: %d";
+                    case "json" -> ">\"r%d\": {¶>>\"to\": %d¶>}";
+                    default -> "rules.r%d.to=%d";
+                };
+        String rules = ids.stream()
+                .map(id -> (random.nextBoolean() ? "¶" : "") + rule.formatted(id, random.nextInt(2)))
+                .collect(Collectors.joining(suffix.equals("json") ? ",¶" : "¶"));
+        String text =
+                suffix.equals("json") ? "{¶" + rules + "¶}¶" : (suffix.equals("yaml") ? "rules:¶" : "") + rules + "¶";
+        return text.replace(">", random.nextBoolean() ? "  " : "    ").replace("¶", random.nextBoolean() ? "¶" : "\r¶");
+    }
+
     @Test
     void onlyKeysOfMissingElements_areSurplus() {
         var promotion = new KeyPromotion(parse("yaml", "l: [{a: 1}]"), parse("yaml", "l: [{a: 1, b: 2}, {a: 3}]"));
@@ -89,7 +151,7 @@ xml ¦ <c><l name="b"/></c> ¦ <c><l name="a" own="p"/><l name="b"/></c> ¦ anot
         var promotion = new KeyPromotion(parse(suffix, source), parse(suffix, target));
         KeyPatterns kept = new KeyPatterns(List.of("*O-W_N", "args[0]"));
         return promotion
-                .apply(promotion
+                .applyInOrder(promotion
                         .findDifferences(
                                 (from, to) -> from.equals(to) ? DifferenceKind.EQUAL : DifferenceKind.DIFFERENT)
                         .stream()

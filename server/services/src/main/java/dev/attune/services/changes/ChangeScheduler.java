@@ -1,8 +1,8 @@
 package dev.attune.services.changes;
 
+import dev.attune.config.change.ScheduledRelease;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.changes.StoredChanges.Due;
 import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.concurrent.IndependentSteps;
 import java.time.Clock;
@@ -31,7 +31,7 @@ final class ChangeScheduler {
 
     /** Releases the due changes. A change that cannot be released stays approved, and its note says why. */
     void releaseDue() {
-        List<Due> planned = stored.listDue();
+        List<ScheduledRelease> planned = stored.listDue();
         long now = clock.millis();
         long interval = now / WARM_UP_INTERVAL_MILLIS;
         boolean warmsUp = lastWarmUp.getAndSet(interval) != interval;
@@ -43,7 +43,7 @@ final class ChangeScheduler {
     }
 
     /** Guards need metrics from before the release, and a leader retains only the metrics that were requested. */
-    private void warmUpGuards(Due due) {
+    private void warmUpGuards(ScheduledRelease due) {
         try {
             StoredChange held = stored.read(due.environment(), due.id());
             releases.prepare(due.environment(), held.change(), held.plan().findRollout(held.change()));
@@ -53,7 +53,7 @@ final class ChangeScheduler {
     }
 
     /** The name also goes to the audit log, which must not say that the author released the change in person. */
-    private void release(Due due) {
+    private void release(ScheduledRelease due) {
         try {
             StoredChange held = readIfStillDue(due);
             releases.release(() -> readIfStillDue(due), held.change().author() + " (scheduled)");
@@ -65,13 +65,13 @@ final class ChangeScheduler {
         }
     }
 
-    private StoredChange readIfStillDue(Due due) {
+    private StoredChange readIfStillDue(ScheduledRelease due) {
         StoredChange held = stored.read(due.environment(), due.id());
         if (held.change().dueMillis() == due.atMillis()) return held;
         throw new AttuneException(ErrorCode.CONFLICT, "The schedule was modified concurrently.");
     }
 
-    private void recordRefusal(Due due, AttuneException refusal) {
+    private void recordRefusal(ScheduledRelease due, AttuneException refusal) {
         StoredChange held = stored.read(due.environment(), due.id());
         if (held.change().dueMillis() != due.atMillis()) return;
         LOG.warn("event=scheduled-release-refused environment={} change={}", due.environment(), due.id(), refusal);

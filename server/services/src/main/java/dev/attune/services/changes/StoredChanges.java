@@ -6,6 +6,7 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeDigest;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
+import dev.attune.config.change.ScheduledRelease;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -16,18 +17,17 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.ScheduleWarnings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * concurrently.
  */
 final class StoredChanges {
-    private static final String DUE = "change-due/";
 
     private final KeyspaceClient reads;
     private final Audit audit;
@@ -151,8 +150,7 @@ final class StoredChanges {
     }
 
     private static Bytes dueKey(String environment, Change change) {
-        return SystemKeys.of(
-                String.format(Locale.ROOT, "%s%015d/%s/%s", DUE, change.dueMillis(), environment, change.id()));
+        return new ScheduledRelease(change.dueMillis(), environment, change.id()).key();
     }
 
     /** Reads a change. Fails with {@code NOT_FOUND}. */
@@ -238,14 +236,10 @@ final class StoredChanges {
         return texts;
     }
 
-    /** A scheduled release. */
-    record Due(long atMillis, String environment, String id) {}
-
     /** Returns all scheduled releases, earliest first. */
-    List<Due> listDue() {
-        return reads.range(KeyRange.prefix(SystemKeys.of(DUE)), ReadLevel.STALE).stream()
-                .map(each -> each.key().toUtf8().split("/", -1))
-                .map(parts -> new Due(Long.parseLong(parts[1]), parts[2], parts[3]))
+    List<ScheduledRelease> listDue() {
+        return reads.range(ScheduledRelease.all(), ReadLevel.STALE).stream()
+                .map(each -> ScheduledRelease.parse(each.key()))
                 .toList();
     }
 
@@ -262,6 +256,8 @@ final class StoredChanges {
             BiFunction<ChangeFlow, Change, Change> step,
             List<Operation> additional) {
         Change next = step.apply(held.flow(), held.change);
+        if (next.dueMillis() > 0 && next.dueMillis() != held.change.dueMillis())
+            ScheduleWarnings.checkSchedule(reads, held.environment, next);
         List<Operation> writes = held.next(next);
         writes.addAll(additional);
         writes.add(audit.record(who, action, held.environment + "/" + next.id(), next.note()));

@@ -528,6 +528,7 @@ public final class WritePipeline {
         BatchPlanner planner = new BatchPlanner(batch, parser, declared, validator);
         Plan plan = planner.plan(view, settingsCache, replaced);
         plan.checkRules(rules);
+        ScheduleWarnings.checkWrite(view, plan);
         return new VersionMerger(merging, plan, planner.pending(), replaced, mode).merge();
     }
 }

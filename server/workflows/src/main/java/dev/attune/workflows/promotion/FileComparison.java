@@ -23,6 +23,7 @@ import dev.attune.config.promotion.KeyPromotion;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -47,6 +48,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -239,10 +241,46 @@ final class FileComparison {
             else skipped.add(each);
         }
         return createPlan(
-                copied.isEmpty() ? null : promotion.apply(copied),
+                copied.isEmpty() ? null : copyKeys(promotion, copied, selection.level),
                 describeKeys(copied),
                 describeKeys(skipped),
                 selection);
+    }
+
+    private Document copyKeys(KeyPromotion promotion, List<KeyDifference> keys, CompatibilityLevel level) {
+        boolean inOrder = level.enables(Behavior.PROMOTION_FOLLOWS_SOURCE);
+        Document result = inOrder ? promotion.applyInOrder(keys) : promotion.apply(keys);
+        promotion.listMisplaced(keys, result).stream()
+                .findFirst()
+                .ifPresent(key -> RequestWarnings.add(
+                        WarningCode.KEY_ORDER,
+                        target.file() + ": the new key " + key
+                                + " comes later than in the source. If the order matters, edit the file."
+                                + (inOrder ? "" : " From compatibility level 6, a new key keeps its position.")));
+        return result;
+    }
+
+    /** Existing keys never move, but the position of a catch-all decides which rules apply. */
+    void warnOfMovedWildcards() {
+        if (promotion == null) return;
+        promotion.listMovedWildcards().stream()
+                .filter(key -> !environmentKeys.matchesAnySpelling(key))
+                .findFirst()
+                .ifPresent(key -> RequestWarnings.add(
+                        WarningCode.KEY_ORDER,
+                        target.file() + ": " + key
+                                + " has another position than in the source. If the order matters, edit the file."));
+    }
+
+    /** Returns whether the source lacks one of these keys of the target. A promotion compares lists anyway. */
+    boolean lacksAny(KeySet keys, KeyPatterns selected) {
+        return promotion != null
+                && differences.stream()
+                        .filter(each ->
+                                each.kind() == DifferenceKind.TARGET_ONLY && keys.contains(each.profile(), each.key()))
+                        .filter(each -> selected.patterns().isEmpty() || selected.matches(each.key()))
+                        .filter(Predicate.not(promotion::isInSharedUnit))
+                        .anyMatch(each -> !environmentKeys.matchesAnySpelling(each.key()));
     }
 
     private static boolean isCopiedUnnamed(KeyPromotion promotion, KeyDifference difference, Selection selection) {

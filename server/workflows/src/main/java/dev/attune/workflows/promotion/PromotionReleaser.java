@@ -118,8 +118,8 @@ final class PromotionReleaser {
         for (KeyValue each :
                 store.range(KeyRange.prefix(trackingKey(plan.scope(), request, "")), ReadLevel.LINEARIZABLE)) {
             String path = each.key().toUtf8();
-            Change change = store.one(
-                            Change.key(environment, path.substring(path.lastIndexOf('/') + 1)), ReadLevel.STALE)
+            String id = path.substring(path.lastIndexOf('/') + 1);
+            Change change = store.one(Change.key(environment, id), ReadLevel.STALE)
                     .map(stored -> Change.decode(stored.value()))
                     .orElse(null);
             if (change != null
@@ -137,7 +137,7 @@ final class PromotionReleaser {
                         "superseded by a later promotion from " + plan.scope().from());
                 withdrawn.add(change.id());
             }
-            write(Operation.Delete.of(each.key()));
+            write(Operation.Delete.of(each.key()), Operation.Delete.of(sourceKey(plan.scope(), id)));
         }
         return new Earlier(same, withdrawn);
     }
@@ -156,6 +156,11 @@ final class PromotionReleaser {
         return SystemKeys.of("promote/change/" + scope.to() + "/" + selection + "/" + id);
     }
 
+    /** Returns the key that ties a change to its source environment, whichever files and keys were selected. */
+    static Bytes sourceKey(PromotionScope scope, String id) {
+        return SystemKeys.of("promote/source/" + scope.to() + "/" + scope.from() + "/" + id);
+    }
+
     private static Bytes identify(PromotionPlan plan, PromoteRequest request) {
         Bytes digest = Bytes.utf8(plan.digest());
         StartRolloutRequest rollout = findRequested(request);
@@ -167,8 +172,8 @@ final class PromotionReleaser {
         return request.rollout() != null && request.rollout().replacesDefault() ? request.rollout() : null;
     }
 
-    private void write(Operation operation) {
-        store.run(new Operation.Txn(List.of(), List.of(operation), List.of()));
+    private void write(Operation... operations) {
+        store.run(new Operation.Txn(List.of(), List.of(operations), List.of()));
     }
 
     private Delivered<PromoteResponse> releaseNow(
@@ -194,7 +199,9 @@ final class PromotionReleaser {
     private Change submit(
             Principal caller, PromotionPlan plan, PromoteRequest request, @Nullable StartRolloutRequest rollout) {
         String id = create(caller, plan, request, rollout);
-        write(Operation.Put.of(trackingKey(plan.scope(), request, id), identify(plan, request)));
+        write(
+                Operation.Put.of(trackingKey(plan.scope(), request, id), identify(plan, request)),
+                Operation.Put.of(sourceKey(plan.scope(), id), Bytes.EMPTY));
         return changes.submit(caller, plan.scope().to(), id);
     }
 

@@ -47,6 +47,7 @@ import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.FileRollout;
 import dev.attune.workflows.apply.SourceRollouts;
+import dev.attune.workflows.promotion.EarlierRollouts.Agreement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -101,6 +102,7 @@ public final class PromotionService {
         AtomicLong size = new AtomicLong();
         int count = reader.read(caller, scope, (source, target) -> {
             FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
+            comparison.warnOfMovedWildcards();
             if (comparison.kind() != DifferenceKind.EQUAL) different.add(countSize(comparison.describe(), size));
         });
         return new CompareResponse(scope.from(), scope.to(), count - different.size(), different);
@@ -128,8 +130,10 @@ public final class PromotionService {
         Map<Coordinate, EmergencyValues> emergencies = EmergencyValues.list(store, environment, ReadLevel.LINEARIZABLE);
         EarlierRollouts earlier = new EarlierRollouts(
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.trackingKey(scope, request, "")),
+                new SourceRollouts(store, rollouts, environment, PromotionReleaser.sourceKey(scope, "")),
+                pipeline.compatibilityLevel(),
                 file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
-                rollout -> contradicts(caller, scope, request, rollout));
+                rollout -> compareWith(caller, scope, request, rollout));
         if (releases(request)) earlier.stopObsolete(caller);
         StoppedEdits stopped = new StoppedEdits(store, environment, ReadLevel.STALE, caller.rights());
         List<String> overrides = orEmpty(request.undoEmergency());
@@ -189,22 +193,25 @@ public final class PromotionService {
         return ifBusy == null || ifBusy.equals("refuse");
     }
 
-    /** Returns whether a promotion onto the content of a rollout would change one of the rollout's keys. */
-    private boolean contradicts(Principal caller, PromotionScope scope, PromoteRequest request, FileRollout rollout) {
+    /** Returns whether a promotion onto the content of a rollout would change one of the rollout's keys, or its source lacks one. */
+    private Agreement compareWith(Principal caller, PromotionScope scope, PromoteRequest request, FileRollout rollout) {
         Coordinate file = rollout.file();
         FileView source = reader.findCurrent(caller, scope.toSource(file)).orElse(null);
         StoredRelease delivered = rollout.after();
-        if (source == null || delivered == null) return false;
+        if (source == null || delivered == null) return Agreement.AGREES;
         FileComparison comparison = new FileComparison(
                 reader.readRelease(
                         caller, scope.toSource(file), source.release().number()),
                 reader.readRelease(caller, file, delivered.release().number()),
                 secrets,
                 caller.rights());
-        if (comparison.kind() == DifferenceKind.EQUAL) return false;
+        if (comparison.kind() == DifferenceKind.EQUAL) return Agreement.AGREES;
         FileEdit.PutEncrypted put = planFile(comparison, file, select(request, write -> List.of(), KeySet.NONE))
                 .put();
-        return put != null && !rollout.agreesWith(source.format(), put.content());
+        if (put != null && !rollout.agreesWith(source.format(), put.content())) return Agreement.OTHER_VALUE;
+        return comparison.lacksAny(rollout.findKeys(), new KeyPatterns(orEmpty(request.keys())))
+                ? Agreement.KEY_REMOVED
+                : Agreement.AGREES;
     }
 
     private PromotionPlan plan(
@@ -221,6 +228,7 @@ public final class PromotionService {
         AtomicLong size = new AtomicLong();
         reader.read(caller, scope, (source, target) -> {
             FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
+            comparison.warnOfMovedWildcards();
             unmatched.removeIf(comparison::hasKey);
             if (comparison.kind() == DifferenceKind.EQUAL) return;
             FileComparison.Plan plan = planFile(

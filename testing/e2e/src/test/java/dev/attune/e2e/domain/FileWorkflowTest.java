@@ -247,7 +247,7 @@ final class FileWorkflowTest {
 
         assertThat(run("get prod/shop/a.yaml --reveal"))
                 .isEqualTo(
-                        "# ours\ndb: {url: live, ssl: true}\nsize: 2\nhosts: [a]\nown: 1\npw: 'plain'\nkey: \"hunter2\"\n");
+                        "# ours\ndb: {url: live, ssl: true}\nsize: 2\nhosts: [a]\nown: 1\nkey: 'hunter2'\npw: 'plain'\n");
         assertThat(refused("get prod/shop/a.yaml pw")).contains("is a secret");
         assertThat(run("get prod/shop/a.yaml key --reveal")).isEqualTo("hunter2\n");
         assertThat(run("promote staging/shop prod")).contains("nothing to promote");

@@ -286,6 +286,54 @@ final class SourceRolloutTest extends VotingFixture {
         return exits(code, "promote from-" + environment + " " + environment + options);
     }
 
+    @ParameterizedTest
+    @CsvSource({"size=10;limit=0, ''", "size=99, /orders/app.properties"})
+    void promotedRevert_ofANewKeyOrOneFile_stopsTheRollout_orWarnsAtLevel5(String harmful, String selection) {
+        promote(0, harmful.replace(';', '\n') + "\nlog=info\n", STAGED);
+        put("from-" + file, "size=10\nlog=info\n");
+        put("third-" + file, "size=10\nlog=info\n");
+        String revert = "promote from-" + environment + selection + " " + environment;
+        assertThat(exits(0, "promote third-" + environment + " " + environment)).doesNotContain("ollout 1");
+        assertThat(exits(0, "promote from-" + file + " " + environment + " --key log"))
+                .doesNotContain("ollout 1");
+        assertThat(runAtLevel5(revert)).contains("attune rollout abort " + environment + " 1");
+
+        assertThat(exits(0, revert + " --dry-run")).contains("stops rollout 1");
+        assertThat(exits(0, revert)).contains("Stopped rollout 1");
+    }
+
+    @Test
+    void promotedKey_staysInFrontOfTheCatchAll_orWarnsAtLevel5() {
+        String rules = environment + "/gateway/rules.yaml";
+        String text = "url: HOST\npassword: '{secret}HOST'\naccess:\nRULE  \"[/**]\": allow\n";
+        String deny = "  \"[/internal/**]\": deny\n";
+        String before = text.replace("HOST", "prod").replace("RULE", "");
+        put(rules, before);
+        ok("file settings " + rules + " --environment-key url");
+        put("from-" + rules, text.replace("HOST", "test").replace("RULE", deny));
+        String arguments = " from-" + environment + "/gateway " + environment;
+
+        assertThat(runAtLevel5("promote" + arguments)).contains("comes later than in the source");
+        assertThat(ok("get " + rules)).endsWith(deny);
+        assertThat(node.cli().run("", ("diff" + arguments).split(" ")).toString())
+                .contains("has another position");
+
+        put(rules, before);
+        assertThat(exits(0, "promote" + arguments)).doesNotContain("order matters");
+        assertThat(ok("get " + rules + " --reveal"))
+                .contains(deny + "  \"[/**]\"", "url: prod")
+                .doesNotContain("test");
+    }
+
+    private String runAtLevel5(String command) {
+        ok("cluster level 5");
+        try {
+            return exits(0, command);
+        } finally {
+            ok("cluster level 6");
+        }
+    }
+
     @Test
     void promotion_continuesItsRollout_untilItsSourceIsReverted() {
         promote(0, "size=99\nlog=info\n", STAGED);

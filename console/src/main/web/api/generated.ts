@@ -2304,6 +2304,8 @@ export interface components {
             step: number;
             time: string;
             restarted?: boolean;
+            /** @description True if a LOST instance has shut down gracefully. */
+            left?: boolean;
         };
         RolloutList: {
             rollouts: components["schemas"]["RolloutInfo"][];
@@ -2318,6 +2320,11 @@ export interface components {
             notInEffect?: components["schemas"]["RolloutResponseNotInEffect"];
             judged?: components["schemas"]["StageAssessment"][];
             restarts?: components["schemas"]["RolloutResponseRestarts"];
+            /**
+             * Format: int32
+             * @description How many of the LOST instances have shut down gracefully. Absent for none.
+             */
+            left?: number;
             /** Format: int64 */
             number: number;
             environment: string;

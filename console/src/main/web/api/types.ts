@@ -73,6 +73,7 @@ export type InstanceState =
   | "FAILED"
   | "REVERTED"
   | "LOST"
+  | "LEFT"
   | "RESTART_PENDING"
   | "RESTARTING";
 export type Rollout = Narrow<Api.RolloutResponse, { phase: Phase }>;

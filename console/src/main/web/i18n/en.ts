@@ -853,6 +853,7 @@ export const en = {
     FAILED: "Failed",
     REVERTED: "On the previous release",
     LOST: "Lost",
+    LEFT: "Left",
     RESTART_PENDING: "Waiting for a restart",
     RESTARTING: "Restarting",
   },

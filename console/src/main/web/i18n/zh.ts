@@ -815,6 +815,7 @@ export const zh: Words = {
     FAILED: "失败",
     REVERTED: "使用之前的版本",
     LOST: "失联",
+    LEFT: "已退出",
     RESTART_PENDING: "等待重启",
     RESTARTING: "重启中",
   },

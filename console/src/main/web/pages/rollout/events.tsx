@@ -10,7 +10,7 @@ import { verdictStatus } from "./guards";
 /** The events that the rollout's record gives a time for, newest first. Instances in the same state share one row. */
 export function Events({ rollout, instances }: { rollout: Rollout; instances: RolloutInstance[] }) {
   const newestFirst = (a: { time: string }, b: { time: string }) => Date.parse(b.time) - Date.parse(a.time);
-  const responses = (["APPLIED", "REJECTED", "FAILED", "LOST"] as const).flatMap((state) => {
+  const responses = (["APPLIED", "REJECTED", "FAILED", "LOST", "LEFT"] as const).flatMap((state) => {
     const members = instances.filter((instance) => instance.state === state).sort(newestFirst);
     const who = members.length > 3 ? t.instanceCount(members.length) : members.map(({ id }) => id).join(", ");
     return members[0] ? [{ time: members[0].time, text: `${t.instanceStates[state]}: ${who}` }] : [];

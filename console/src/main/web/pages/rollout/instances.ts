@@ -31,7 +31,9 @@ export function useInstances(
       const query = { limit: INSTANCES_MAX, since: before?.revision };
       const { revision, instances, notAsked } = await read<Answer>(`${path}/instances`, { query, signal });
       const byName = before?.byName ?? new Map<string, RolloutInstance>();
-      for (const each of instances) byName.set(`${each.application}/${each.id}`, each);
+      // The API counts the instances that have left among the lost ones.
+      for (const each of instances)
+        byName.set(`${each.application}/${each.id}`, each.left ? { ...each, state: "LEFT" } : each);
       known.current = { revision, byName, notAsked: notAsked ?? before?.notAsked ?? [] };
       return { instances: [...byName.values()], notAsked: known.current.notAsked };
     },

@@ -13,4 +13,5 @@ export const INSTANCE_TONES: Record<InstanceState, Tone> = {
   ACCEPTED: "active",
   OFFERED: "idle",
   REVERTED: "reverted",
+  LEFT: "idle",
 };

@@ -42,6 +42,9 @@ public record Answer(
     /** The start of the cause with which an instance abstains if it rejected its configuration before the release. */
     public static final String ALREADY_REJECTS = "it already rejects the current release: ";
 
+    /** The cause with which a process abstains until its start has ended. */
+    public static final String STARTING = "it is still starting";
+
     private static final int NAMED_KEYS_MAX = 3;
 
     /** The outcome of the directive. The ordinal is the wire number. */

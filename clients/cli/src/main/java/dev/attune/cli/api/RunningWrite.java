@@ -58,8 +58,9 @@ final class RunningWrite {
                             RolloutInstanceList.class)
                     .body()
                     .instances())
-                messages.accept("warning: no response from " + each.application() + "/" + each.id()
-                        + ", which will get the release later");
+                if (each.left() == null)
+                    messages.accept("warning: no response from " + each.application() + "/" + each.id()
+                            + ", which will get the release later");
         return "applied on " + states.getOrDefault("APPLIED", 0) + " of "
                 + rollout.info().targets() + " instances";
     }

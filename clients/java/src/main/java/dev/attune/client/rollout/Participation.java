@@ -34,8 +34,6 @@ public final class Participation<S> {
     /** The maximum number of retained checked writes that were accepted and are not decided yet. */
     static final int OPEN_WRITES_MAX = 64;
 
-    private static final String STARTING = "it is still starting";
-
     private final BiPredicate<S, S> same;
     private final Predicate<S> whole;
     // By rollout, the least recently used first.
@@ -185,7 +183,7 @@ public final class Participation<S> {
             talk.step = directive.step();
             talk.abstained = kind;
         }
-        return Optional.of(Answer.abstain(directive, STARTING));
+        return Optional.of(Answer.abstain(directive, Answer.STARTING));
     }
 
     private List<Act<S>> restart(Talk<S> talk, Directive directive) {
@@ -252,7 +250,7 @@ public final class Participation<S> {
 
     private List<Act<S>> stage(Talk<S> talk, Directive directive) {
         S accepted = talk.accepted;
-        if (accepted == null && talk.abstained != null) return abstain(directive, STARTING);
+        if (accepted == null && talk.abstained != null) return abstain(directive, Answer.STARTING);
         if (accepted == null) return say(directive, Answer.Kind.FAILED, "nothing was accepted");
         return talk.staged ? say(directive, Answer.Kind.PREPARED, "") : List.of(new Act.Stage<>(directive, accepted));
     }

@@ -13,7 +13,8 @@ public record RolloutInstanceList(
         List<Target> instances,
         long revision,
         @Nullable List<Bystander> notAsked,
-        @JsonPropertyDescription("The nodes that do not respond. Their instances may lack the release.") @Nullable List<UnreachableNode> unreachable,
+        @JsonPropertyDescription("The nodes that do not respond. Their instances may lack the release.") @Nullable
+                List<UnreachableNode> unreachable,
         @JsonPropertyDescription("True if the limit has left out instances.") @Nullable Boolean truncated) {
     /** A targeted instance. */
     public record Target(
@@ -24,7 +25,10 @@ public record RolloutInstanceList(
             String notInEffect,
             long step,
             String time,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean restarted) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean restarted,
+            @JsonPropertyDescription("True if a LOST instance has shut down gracefully.")
+                    @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @Nullable Boolean left) {}
 
     /** A connected instance that does not take part in rollouts. */
     public record Bystander(String application, String id) {}

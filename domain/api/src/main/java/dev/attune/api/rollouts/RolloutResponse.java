@@ -16,7 +16,9 @@ public record RolloutResponse(
                 @Nullable Map<String, Integer> states,
         @Nullable NotInEffect notInEffect,
         @Nullable List<StageAssessment> judged,
-        @Nullable Restarts restarts) {
+        @Nullable Restarts restarts,
+        @JsonPropertyDescription("How many of the LOST instances have shut down gracefully. Absent for none.") @Nullable
+                Integer left) {
     /** The progress of the restarts. Instances are named APPLICATION/ID. */
     public record Restarts(
             @JsonPropertyDescription("The number of instances that were told to restart.") int started,

@@ -142,6 +142,9 @@ public record CompatibilityLevel(int number) {
         PINS_HOLD_VALUES(
                 6,
                 "apply keeps a value from tune pin, and a pin without a value ends with the value that the key had."),
+        ROLLOUTS_AWAIT_FLEET(
+                6,
+                "Each application of a rollout gets a canary, an instance that joins can reject the release, the successor of a crashed one cannot confirm it alone, and a restart waits for a starting instance."),
         RULES_FOLLOW_RENAME(
                 6,
                 "A rename takes approvals, freezes, kill switches, pins and pauses along, and the stricter rule wins."),

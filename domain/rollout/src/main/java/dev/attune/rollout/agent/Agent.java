@@ -14,8 +14,10 @@ import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.rules.Departure;
 import dev.attune.rollout.rules.FleetRules;
+import dev.attune.rollout.rules.FleetTally;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -57,6 +59,7 @@ public final class Agent {
     private final Map<Name, Long> recentStops = new LinkedHashMap<>();
     private boolean upgraded;
     private boolean countsStarts;
+    private boolean awaitsFleet;
 
     public Agent(ActiveRollouts rollouts) {
         this.rollouts = rollouts;
@@ -72,6 +75,11 @@ public final class Agent {
         this.countsStarts = countsStarts;
     }
 
+    /** Records whether the compatibility level has the rules for successors of crashed processes, and for targets that never ran. */
+    public void setAwaitsFleet(boolean awaitsFleet) {
+        this.awaitsFleet = awaitsFleet;
+    }
+
     /** Records that a process of an instance could not start. It fails in the rollouts whose release it had. */
     public void startFailed(String environment, InstanceRef instance, String cause) {
         for (RolloutId id : rollouts.all().keySet())
@@ -82,7 +90,10 @@ public final class Agent {
     /** Handles a change of this key. Call it after the change was applied to the active rollouts. */
     public void changed(RolloutKeys.Address address) {
         RolloutId id = address.rollout();
-        if (address instanceof RolloutKeys.Address.OfInstance target) touch(id.environment(), target.instance());
+        if (address instanceof RolloutKeys.Address.OfInstance target) {
+            countEarlierStart(id, target.instance());
+            touch(id.environment(), target.instance());
+        }
         if (!(address instanceof RolloutKeys.Address.OfRecord)) return;
         returned.remove(id);
         failures.remove(id);
@@ -94,6 +105,20 @@ public final class Agent {
         if (rollout == null) starts.remove(id);
         if (rollout == null) for (Subscription each : subscriptions.values()) each.conversations.remove(id);
         else for (InstanceRef each : rollout.targets().keySet()) touch(id.environment(), each);
+    }
+
+    /** A process with a new id becomes a target only after it has started with the release. */
+    private void countEarlierStart(RolloutId id, InstanceRef instance) {
+        Rollout rollout = rollouts.find(id);
+        Local local = byInstance.get(new Name(id.environment(), instance));
+        Target target = rollouts.findTarget(id, instance);
+        if (rollout == null
+                || local == null
+                || target == null
+                || target.progress().starts() > 0) return;
+        if (!countsStarts || !(target.progress().isNewcomer() || FleetRules.lacksCanary(rollout))) return;
+        if (local.hasStartedInStep(rollout))
+            starts.computeIfAbsent(id, none -> new TreeMap<>()).putIfAbsent(instance, 1);
     }
 
     /** A voter may have stopped after the last tally of a write, but before this node has seen its rollout. */
@@ -117,7 +142,7 @@ public final class Agent {
     /** Adds a subscription whose client may understand the directives for restarts. */
     public void subscribed(long subscription, String environment, InstanceRef instance, ClientTraits traits) {
         Local local = byInstance.computeIfAbsent(new Name(environment, instance), Local::new);
-        Subscription added = new Subscription(subscription, local, traits);
+        Subscription added = new Subscription(subscription, local, traits, rollouts.revision());
         if (subscriptions.put(subscription, added) != null)
             throw new IllegalStateException("subscription: " + subscription + " twice");
         local.subscriptions.add(added);
@@ -301,7 +326,7 @@ public final class Agent {
                     || target == null
                     || target.progress().starts() >= count.getValue()
                     || !RestartDirectives.countsStart(rollout.record(), count.getKey(), target.progress())) return true;
-            InstanceProgress next = RestartDirectives.afterStart(rollout.record(), target.progress(), count.getValue());
+            InstanceProgress next = RestartDirectives.afterStart(rollout, target.progress(), count.getValue());
             issueWrite(rollout, count.getKey(), target, next).ifPresent(writes::add);
             return false;
         }));
@@ -332,10 +357,20 @@ public final class Agent {
                             failure.getValue(),
                             rollout.record().step(),
                             nowMillis);
+            if (next.isNewcomer() || becomesNewcomer(rollout, failure.getKey(), target.progress()))
+                next = FleetRules.excuseNewcomer(rollout.record(), failure.getKey(), next);
             issueWrite(rollout, failure.getKey(), target, next).ifPresent(writes::add);
             return false;
         }));
         return writes;
+    }
+
+    /** A start can fail just before the coordinator has marked its target as a newcomer. */
+    private boolean becomesNewcomer(Rollout rollout, InstanceRef instance, InstanceProgress progress) {
+        return awaitsFleet
+                && !rollout.record().plan().isPublished()
+                && FleetRules.isUnproven(rollout.record(), progress)
+                && FleetTally.of(rollout).agreed().containsKey(instance.application());
     }
 
     private List<InstanceWrite> writeStops(long nowMillis) {
@@ -392,6 +427,8 @@ public final class Agent {
         RolloutRecord record = rollout.record();
         RolloutId id = new RolloutId(record.environment(), record.number());
         InstanceProgress stored = target.progress();
+        if (RestartDirectives.isStartAwaited(record, local.instance, stored))
+            return writeEndOfStart(id, local, rollout, target, nowMillis);
         Optional<Directive.Kind> asked = PhaseDirectives.of(record, local.instance, stored);
         Optional<Directive.Kind> kind = asked.or(() -> PhaseDirectives.of(record.phase()));
         if (kind.isEmpty()) return Optional.empty();
@@ -403,6 +440,7 @@ public final class Agent {
             weakest = weakest.withUnchecked("it asked for a restart, but did not restart");
         boolean keepsReason = weakest.reason().isEmpty()
                 && !stored.abstains()
+                && stored.cause() == TargetCause.OTHER
                 && Answer.findBaseline(stored.reason()).isEmpty();
         String reason = keepsReason ? stored.reason() : weakest.reason();
         // An earlier version would take the note for a key that is not in effect.
@@ -410,7 +448,31 @@ public final class Agent {
         InstanceState state = AnswerRanking.state(weakest.kind());
         // A restart in a rollback applies the earlier release.
         if (state == InstanceState.APPLIED && record.phase().isUndo()) state = InstanceState.REVERTED;
-        return issueWrite(rollout, local.instance, target, stored.advance(state, reason, record.step(), nowMillis));
+        if (awaitsFleet
+                && state == InstanceState.APPLIED
+                && local.hasStartedInStep(rollout)
+                && RestartDirectives.needsSurvivor(rollout, local.instance, stored)) {
+            state = InstanceState.FAILED;
+            reason = "it restarted unexpectedly with the new release";
+        }
+        InstanceProgress next = stored.advance(state, reason, record.step(), nowMillis);
+        if (state.isRefusal() && next.isNewcomer() && !record.phase().isUndo() && local.hasStartedInStep(rollout))
+            next = FleetRules.excuseNewcomer(record, local.instance, next);
+        return issueWrite(rollout, local.instance, target, next);
+    }
+
+    /** A client that cannot be asked counts as started. */
+    private Optional<InstanceWrite> writeEndOfStart(
+            RolloutId id, Local local, Rollout rollout, Target target, long nowMillis) {
+        if (weakest(id, local, directive(rollout, Directive.Kind.CONFIRM, RestartScope.NONE)) == null
+                && local.subscriptions.stream().allMatch(each -> each.traits.knowsRestarts())) return Optional.empty();
+        InstanceProgress next = target.progress()
+                .advance(
+                        InstanceState.OFFERED,
+                        TargetCause.STARTED.encode(),
+                        rollout.record().step(),
+                        nowMillis);
+        return issueWrite(rollout, local.instance, target, next);
     }
 
     /** Returns the write for a target, unless the host has it already. */
@@ -432,7 +494,9 @@ public final class Agent {
 
     /** Returns whether an instance now refuses a release that it has applied, or has agreed to in this step. */
     private static boolean retractsConsent(RolloutRecord record, InstanceProgress stored, Answer answer) {
-        boolean wentAlong = !stored.state().isRefusal() && stored.state() != InstanceState.REVERTED;
+        boolean wentAlong = !stored.state().isRefusal()
+                && stored.state() != InstanceState.OFFERED
+                && stored.state() != InstanceState.REVERTED;
         boolean hasRelease = stored.state() == InstanceState.APPLIED || stored.state() == InstanceState.RESTART_PENDING;
         return wentAlong && (hasRelease || stored.step() == record.step()) && AnswerRanking.isRefusal(answer.kind());
     }
@@ -504,19 +568,27 @@ public final class Agent {
             environment = name.environment;
             instance = name.instance;
         }
+
+        /** Returns whether its process got its first values during the present step of a rollout. */
+        boolean hasStartedInStep(Rollout rollout) {
+            return subscriptions.stream()
+                    .allMatch(each -> each.traits.newProcess() && each.openedRevision >= rollout.recordRevision());
+        }
     }
 
     private static final class Subscription {
         final long id;
         final Local local;
         final ClientTraits traits;
+        final long openedRevision;
         final TreeMap<RolloutId, Conversation> conversations = new TreeMap<>();
         boolean startedWithRelease;
 
-        Subscription(long id, Local local, ClientTraits traits) {
+        Subscription(long id, Local local, ClientTraits traits, long openedRevision) {
             this.traits = traits;
             this.id = id;
             this.local = local;
+            this.openedRevision = openedRevision;
         }
     }
 }

@@ -12,7 +12,8 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.TargetPlacement;
+import dev.attune.rollout.record.TargetCause;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.Optional;
 
 /** Decides what a node sends to subscriptions that understand restarts, and what their failed starts mean for a rollout. */
@@ -34,7 +35,7 @@ final class RestartDirectives {
         if (record.phase().isUndo()
                 && !progress.restarted()
                 && progress.starts() == 0
-                && progress.placement().place() == TargetPlacement.BY_HASH) return RestartScope.SUPERVISED;
+                && progress.placement().isOriginal()) return RestartScope.SUPERVISED;
         // For a client, CHANGED means the keys of its latest update, which may be a later write by its turn.
         return plan.restarts().scope() == RestartScope.CHANGED && progress.state() == InstanceState.RESTARTING
                 ? RestartScope.PENDING
@@ -45,12 +46,20 @@ final class RestartDirectives {
     static Optional<Directive.Kind> findRecheck(Rollout rollout, InstanceRef instance, InstanceProgress progress) {
         RolloutRecord record = rollout.record();
         if (progress.state() == InstanceState.RESTART_PENDING) return PhaseDirectives.of(record.phase());
+        if (isStartAwaited(record, instance, progress)) return Optional.of(Directive.Kind.CONFIRM);
         boolean watched = progress.state() == InstanceState.APPLIED
                 && !progress.abstains()
                 && PhaseDirectives.mustStayUp(record, instance, progress);
         return watched && !isRestartedAsAnotherTarget(rollout, instance)
                 ? Optional.of(Directive.Kind.CONFIRM)
                 : Optional.empty();
+    }
+
+    /** Returns whether the node must report the end of a start. A client responds to {@code CONFIRM} only then, and changes nothing for it. */
+    static boolean isStartAwaited(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
+        return record.phase() == Phase.STAGE
+                && progress.cause() == TargetCause.START_AWAITED
+                && !PhaseDirectives.inCohort(record, instance, progress);
     }
 
     /** One process is several targets if it subscribes to several applications. */
@@ -70,6 +79,23 @@ final class RestartDirectives {
                 && !Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED));
     }
 
+    /**
+     * Returns whether only the process that a rollout has found may confirm it. Its successor could otherwise hide that the release has killed it.
+     * A checked write has {@link FleetRules#needsSwitch} instead.
+     */
+    static boolean needsSurvivor(Rollout rollout, InstanceRef instance, InstanceProgress progress) {
+        RolloutPlan plan = rollout.record().plan();
+        return (plan.strategy() instanceof Strategy.Atomic || plan.strategy() instanceof Strategy.Progressive)
+                && !plan.restarts().isRequested()
+                && !progress.restarted()
+                && !progress.abstains()
+                && progress.placement().isOriginal()
+                && rollout.targets().entrySet().stream()
+                        .noneMatch(each -> each.getKey().application().equals(instance.application())
+                                && each.getValue().progress().state() == InstanceState.APPLIED
+                                && !each.getValue().progress().isNewcomer());
+    }
+
     /** Returns whether a failed start of a target is a failure of what the rollout has given it. */
     static boolean countsFailedStart(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
         if (record.phase().isUndo())
@@ -87,9 +113,10 @@ final class RestartDirectives {
     }
 
     /** Returns the progress of a target with this number of starts. A canary that has started on its own is checked like one that was told to. */
-    static InstanceProgress afterStart(RolloutRecord record, InstanceProgress progress, int starts) {
+    static InstanceProgress afterStart(Rollout rollout, InstanceProgress progress, int starts) {
+        RolloutRecord record = rollout.record();
         InstanceProgress counted = progress.withStarts(starts, record.step());
-        if (record.phase() != Phase.STAGE || progress.restarted()) return counted;
+        if ((record.phase() != Phase.STAGE && !FleetRules.lacksCanary(rollout)) || progress.restarted()) return counted;
         String baseline = progress.state() == InstanceState.RESTART_PENDING ? progress.reason() : "";
         return counted.advance(InstanceState.RESTARTING, baseline, record.step(), progress.timeMillis());
     }

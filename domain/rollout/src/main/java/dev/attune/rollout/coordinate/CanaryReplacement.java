@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.CohortOrder;
 import dev.attune.rollout.record.InstanceProgress;
@@ -8,13 +9,16 @@ import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Keeps a stage supplied with canaries while instances stop, abstain and connect. It sees one rollout at one moment. */
 final class CanaryReplacement {
@@ -40,8 +44,67 @@ final class CanaryReplacement {
 
     /** Returns the next step of a replacement; empty if the stage has the canaries that it can get. */
     Optional<Transition> step() {
-        if (!rollout.isFleetChanging()) return deferAbstainers();
+        if (isCrashLoop())
+            return Optional.of(Moves.switchFiles(rollout, StepCause.CRASH_LOOP.encode(), input.nowMillis()));
+        if (!rollout.isFleetChanging() && !new RestartSequence(rollout, input).waitsForStart())
+            return deferAbstainers();
         return enrolNewcomers().or(this::restartStage).or(this::deferAbstainers);
+    }
+
+    /**
+     * Returns whether a canary has died without the release, no target runs, and processes with other ids start. Each reads its values before a cohort
+     * could name it, so only the switch can reach it. A stage that asks for time or a verdict is never skipped.
+     */
+    private boolean isCrashLoop() {
+        RestartPlan restarts = record.plan().restarts();
+        if (record.paused()
+                || !restarts.isRequested()
+                || !input.rules().countsStarts()
+                || rollout.targets().keySet().containsAll(input.concerned())
+                || plan.stages().stream().anyMatch(each -> each.judged() || each.minimumMillis() > 0)) return false;
+        long deadMillis = Math.min(record.plan().lostAfterMillis(), restarts.timeoutMillis() / 2);
+        boolean canaryDied = false;
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
+            InstanceProgress progress = each.getValue().progress();
+            if (progress.mayRunRelease() || progress.placement().canaryStops() > 0) return false;
+            if (progress.dropped()) continue;
+            long absentMillis = input.absentMillis().getOrDefault(each.getKey(), -1L);
+            if (rollout.isCanary(each.getKey())) {
+                if (absentMillis < deadMillis || !progress.mayBeStarting()) return false;
+                canaryDied = true;
+            } else if (absentMillis < 0 && !progress.mayBeStarting()) return false;
+        }
+        return canaryDied;
+    }
+
+    /** Returns the transition that places one target of each application next in line, if the cohort of a stage would leave out an application. */
+    Optional<Transition> coverApplications(int stage) {
+        if (!input.rules().awaitsFleet() || stage >= plan.stages().size()) return Optional.empty();
+        Map<String, Map.Entry<InstanceRef, Target>> first = new TreeMap<>();
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet())
+            if (!each.getValue().progress().state().isRefusal() && findPlace(each) != TargetPlacement.LAST)
+                first.merge(
+                        each.getKey().application(),
+                        each,
+                        (one, other) -> findPlace(one) <= findPlace(other) ? one : other);
+        if (first.size() < 2) return Optional.empty();
+        long wanted = StageCohort.of(rollout, plan, stage).bound();
+        if (first.values().stream().allMatch(each -> findPlace(each) <= wanted)) return Optional.empty();
+        long next = record.at().bound() + TargetPlacement.PROMOTION_GAP;
+        return Moves.mark(first.values().stream()
+                .filter(each -> findPlace(each) > next)
+                .map(each -> {
+                    InstanceProgress progress = each.getValue().progress();
+                    return new InstanceChange(
+                            each.getKey(),
+                            progress.withPlacement(progress.placement().withPlace(next)),
+                            each.getValue().revision());
+                })
+                .toList());
+    }
+
+    private long findPlace(Map.Entry<InstanceRef, Target> target) {
+        return CohortOrder.of(record, target.getKey(), target.getValue().progress());
     }
 
     /**
@@ -93,7 +156,12 @@ final class CanaryReplacement {
                             ? Moves.back(rollout, StopCause.FAILURE, why, input.nowMillis())
                             : pause(present, why));
         }
-        if (!vacated && (size - present.members().size()) * TOLERATED_SHARE <= size) return Optional.empty();
+        Optional<Transition> promotion = coverApplications(stage);
+        if (promotion.isPresent()) return dropAbsent().or(() -> promotion);
+        boolean addsApplication =
+                input.rules().awaitsFleet() && wanted.countApplications() > present.countApplications();
+        if (!vacated && !addsApplication && (size - present.members().size()) * TOLERATED_SHARE <= size)
+            return Optional.empty();
         String why = size == 0
                 ? "the stage waits for an instance to connect"
                 : "the stage started again with other canaries";
@@ -132,7 +200,7 @@ final class CanaryReplacement {
     private boolean doOnlyCanariesEndThemselves() {
         List<InstanceProgress> suspects = rollout.targets().values().stream()
                 .map(Target::progress)
-                .filter(each -> !each.dropped() || FleetRules.endedItself(each))
+                .filter(each -> !each.dropped() || each.cause() == TargetCause.ENDED_ITSELF)
                 .toList();
         return suspects.stream().anyMatch(each -> FleetRules.isVacancy(record, each))
                 && suspects.stream()

@@ -62,12 +62,16 @@ final class Confirmation {
 
     /** Returns the last transition, unless a confirmation is missing. Call it only when every target has responded. */
     static Optional<Transition> end(Rollout rollout, CoordinatorInput input) {
+        Newcomers newcomers = new Newcomers(rollout, input);
+        if (newcomers.areAwaited()) return newcomers.expire();
         if (!FleetRules.listLostApplications(rollout).isEmpty() || awaitsSuccessor(rollout, input))
             return Optional.empty();
         RolloutRecord record = rollout.record();
         String left = RolloutReasons.describeLeft(FleetRules.listLeftApplications(rollout));
         String why =
                 RolloutReasons.join(RolloutReasons.join(record.reason(), left), RolloutReasons.describeGaps(rollout));
+        if (newcomers.areUnknown())
+            why = RolloutReasons.join("instances that joined during the rollout could not be listed", why);
         boolean futile = record.plan().onlyRestarts()
                 && record.plan().restarts().scope() == RestartScope.ALL
                 && rollout.targets().values().stream()

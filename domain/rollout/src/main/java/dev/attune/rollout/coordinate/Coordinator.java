@@ -13,8 +13,8 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
-import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
@@ -51,12 +51,15 @@ public final class Coordinator {
         if (phase == Phase.PENDING) return addTargets(rollout, around).or(() -> start(rollout, around));
         if (phase.isEnd()) return Optional.empty();
         RestartSequence restarts = new RestartSequence(rollout, around);
+        Newcomers newcomers = new Newcomers(rollout, around);
         return giveUpOnAbsent(rollout, around, restarts)
                 .or(restarts::dropReplaced)
                 .or(restarts::expire)
-                .or(() -> restarts.enrolForRollback(rollout))
+                .or(restarts::enrolForRollback)
+                .or(newcomers::excuse)
                 .or(() -> failIfNeeded(rollout, around, Map.of()))
                 .or(() -> Confirmation.require(rollout, around))
+                .or(() -> newcomers.enrol(restarts.isUnfinished()))
                 .or(() -> isStageHeld(rollout, around)
                         ? Optional.empty()
                         : replaceCanaries(rollout, around).or(() -> await(rollout, around, restarts)));
@@ -74,7 +77,10 @@ public final class Coordinator {
         return switch (command.kind()) {
             case PAUSE -> {
                 require(!record.paused() && (phase == Phase.QUEUED || phase == Phase.STAGE), record, "paused");
-                yield new Transition.Move(record.withPaused(true, command.formatReason("paused")), List.of(), false);
+                yield new Transition.Move(
+                        record.withPaused(true, StepCause.PAUSED_BY_COMMAND.encode() + command.describeAuthor()),
+                        List.of(),
+                        false);
             }
             case RESUME -> {
                 require(record.paused(), record, "resumed");
@@ -241,6 +247,7 @@ public final class Coordinator {
         Map<InstanceRef, InstanceProgress> open = new TreeMap<>();
         rollout.targets().forEach((instance, target) -> PhaseDirectives.of(record, instance, target.progress())
                 .filter(kind -> kind != Directive.Kind.RESTART)
+                .filter(kind -> record.phase().isUndo() || !target.progress().isNewcomer())
                 .ifPresent(kind -> open.put(instance, target.progress())));
         if (open.isEmpty()) {
 
@@ -252,12 +259,14 @@ public final class Coordinator {
         if (awaitsFirstVote)
             deadline = Math.max(deadline, record.plan().strategy().applyMillis());
         if (!record.phase().isUndo()
-                && open.values().stream().anyMatch(each -> each.placement().place() != TargetPlacement.BY_HASH))
+                && open.values().stream().anyMatch(each -> !each.placement().isOriginal()))
             deadline *= NEWCOMER_DEADLINE_FACTOR;
         if (open.keySet().stream().anyMatch(restarts::explainsAbsence)
-                || open.values().stream().anyMatch(restarts::isStarting))
+                || open.values().stream().anyMatch(restarts::isStarting)
+                || restarts.waitsForStart())
             deadline = Math.max(deadline, record.plan().restarts().timeoutMillis());
-        long waited = isCheckedVote(record) && !awaitsFirstVote ? around.votedMillis() : around.elapsedMillis();
+        long waited =
+                isCheckedVote(record) && !awaitsFirstVote ? around.timers().votedMillis() : around.elapsedMillis();
         if (waited < deadline) return Optional.empty();
         String why = "it did not respond within " + RolloutReasons.formatMillis(deadline);
         open.replaceAll((instance, progress) -> giveUp(rollout, around, instance, progress, why));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The coordinator's input besides the rollout's own keys.
  *
- * @param concerned connected instances that read one of the files; in {@code STAGE}, only the {@link
+ * @param concerned connected instances that read one of the files; after {@code PENDING}, only the {@link
  *     FleetCensus.Poll#findNewcomers newcomers}
  * @param absentMillis for each target without a connection: for how long, as {@link Presence} counts it; {@link
  *     Presence#FLAPPING} for one that keeps reconnecting
@@ -22,9 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param files the pointers of the rollout's files; used in {@code QUEUED} only
  * @param waits see {@link dev.attune.rollout.record.ActiveRollouts#waits}
  * @param verdict the latest verdict of the guards; null if there is none
- * @param restartMillis for each restarting target: for how long, as {@link Presence} counts it
- * @param votedMillis since every application has given its first vote in a checked rollout, as {@link Presence} counts
- *     it
+ * @param atSwitch see {@link FleetCensus#findAtSwitch}; null until they are known
  */
 public record CoordinatorInput(
         SortedSet<InstanceRef> concerned,
@@ -34,9 +32,22 @@ public record CoordinatorInput(
         List<FilePointerState> files,
         boolean waits,
         @Nullable VerdictRecord verdict,
-        Map<InstanceRef, Long> restartMillis,
-        long votedMillis,
+        Timers timers,
+        @Nullable SortedSet<InstanceRef> atSwitch,
         ClusterRules rules) {
+    /**
+     * The times that {@link Presence} measures within a step.
+     *
+     * @param restartMillis for how long each restarting target has been restarting
+     * @param votedMillis since every application has given its first vote in a checked rollout
+     * @param idleMillis since the step began, or a target was last restarting
+     */
+    public record Timers(Map<InstanceRef, Long> restartMillis, long votedMillis, long idleMillis) {
+        public Timers {
+            restartMillis = Collections.unmodifiableMap(new TreeMap<>(restartMillis));
+        }
+    }
+
     /** Creates the input for a new cluster, and a rollout in which restarts and first votes have taken no time. */
     public CoordinatorInput(
             SortedSet<InstanceRef> concerned,
@@ -54,8 +65,8 @@ public record CoordinatorInput(
                 files,
                 waits,
                 verdict,
-                Map.of(),
-                elapsedMillis,
+                new Timers(Map.of(), elapsedMillis, elapsedMillis),
+                Collections.emptySortedSet(),
                 ClusterRules.NEWEST);
     }
 
@@ -63,7 +74,6 @@ public record CoordinatorInput(
         concerned = Collections.unmodifiableSortedSet(new TreeSet<>(concerned));
         absentMillis = Collections.unmodifiableMap(new TreeMap<>(absentMillis));
         files = List.copyOf(files);
-        restartMillis = Collections.unmodifiableMap(new TreeMap<>(restartMillis));
         if (elapsedMillis < 0)
             throw new IllegalArgumentException("elapsedMillis: " + elapsedMillis + " (expected: >= 0)");
     }

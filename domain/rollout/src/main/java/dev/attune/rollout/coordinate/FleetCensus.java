@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Combines the nodes' lists of connected instances. The leader keeps one for each rollout. A node that does not respond says nothing about its
@@ -24,6 +26,10 @@ public final class FleetCensus {
     public static final long DEADLINE_MILLIS = 60_000;
 
     private final Map<String, List<InstanceRef>> lastKnown = new TreeMap<>();
+    private @Nullable SortedSet<InstanceRef> atSwitch;
+    private long atSwitchRevision;
+    private SortedSet<InstanceRef> latest = new TreeSet<>();
+    private long latestRevision;
 
     /**
      * One round of queries.
@@ -69,10 +75,7 @@ public final class FleetCensus {
         public SortedSet<InstanceRef> findNewcomers(Rollout rollout, long revision) {
             TreeSet<InstanceRef> newcomers = new TreeSet<>();
             responses.values().forEach(newcomers::addAll);
-            newcomers.removeIf(each -> {
-                Target target = rollout.targets().get(each);
-                return target != null && (!target.progress().dropped() || target.revision() > revision);
-            });
+            newcomers.removeIf(each -> isEnrolled(rollout, each, revision));
             return newcomers;
         }
     }
@@ -85,5 +88,44 @@ public final class FleetCensus {
         poll.responses.values().forEach(connected::addAll);
         for (String node : poll.pending) connected.addAll(lastKnown.getOrDefault(node, List.of()));
         return connected;
+    }
+
+    /** Returns whether the rollout cannot commit until {@link #recordVoters} has had a poll. */
+    public boolean needsPoll(Rollout rollout) {
+        return atSwitch == null && Newcomers.areExpected(rollout.record());
+    }
+
+    /**
+     * Records a poll of the voting instances. The first one that began after the switch has every connected process that started with the previous release.
+     *
+     * @param revision the store revision at which the poll began
+     */
+    public void recordVoters(Rollout rollout, Poll poll, long revision) {
+        latest = poll.findNewcomers(rollout, revision);
+        latestRevision = revision;
+        if (!needsPoll(rollout) || revision < rollout.recordRevision()) return;
+        RolloutPlan plan = rollout.record().plan();
+        Poll needed = plan.restarts().isRequested() ? poll : poll.forStrategy(plan.strategy());
+        if (!needed.pending.isEmpty()) return;
+        atSwitch = new TreeSet<>(latest);
+        atSwitchRevision = revision;
+    }
+
+    /** Returns the newcomers of the latest poll that are not enrolled yet. */
+    public SortedSet<InstanceRef> listNewcomers(Rollout rollout) {
+        latest.removeIf(each -> isEnrolled(rollout, each, latestRevision));
+        return new TreeSet<>(latest);
+    }
+
+    /** Returns the newcomers of the first poll after the switch that are not enrolled yet; null before that poll. */
+    public @Nullable SortedSet<InstanceRef> findAtSwitch(Rollout rollout) {
+        if (atSwitch == null) return null;
+        atSwitch.removeIf(each -> isEnrolled(rollout, each, atSwitchRevision));
+        return new TreeSet<>(atSwitch);
+    }
+
+    private static boolean isEnrolled(Rollout rollout, InstanceRef instance, long revision) {
+        Target target = rollout.targets().get(instance);
+        return target != null && (!target.progress().dropped() || target.revision() > revision);
     }
 }

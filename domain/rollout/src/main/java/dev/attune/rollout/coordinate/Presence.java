@@ -3,6 +3,7 @@ package dev.attune.rollout.coordinate;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.TargetCause;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,6 +32,7 @@ public final class Presence {
     private long step;
     private long stepSince;
     private long votedSince;
+    private long idleSince;
     private boolean voted;
 
     /**
@@ -61,26 +63,31 @@ public final class Presence {
         if (step != present) {
             step = present;
             stepSince = clockMillis;
+            idleSince = clockMillis;
             returns.clear();
             voted = false;
         }
         return clockMillis - stepSince;
     }
 
-    /** Returns for how long a checked rollout has had the first vote of each application. Call it after {@link #elapsedMillis}. */
-    public long votedMillis(long clockMillis, Rollout rollout) {
+    /** Returns the timers of a rollout. Call it after {@link #elapsedMillis}, and before {@link #absentMillis}: the absence of a restart that has ended does not count. */
+    public CoordinatorInput.Timers measure(long clockMillis, Rollout rollout) {
+        if (!restartingSince.isEmpty()) idleSince = clockMillis;
+        return new CoordinatorInput.Timers(
+                restartMillis(clockMillis, rollout), votedMillis(clockMillis, rollout), clockMillis - idleSince);
+    }
+
+    private long votedMillis(long clockMillis, Rollout rollout) {
         if (!voted) votedSince = clockMillis;
         voted = Coordinator.listAwaited(rollout).isEmpty();
         return clockMillis - votedSince;
     }
 
-    /**
-     * Returns for how long each restarting target has been seen restarting. Call it before {@link #absentMillis}: the absence
-     * of a restart that has ended does not count.
-     */
-    public Map<InstanceRef, Long> restartMillis(long clockMillis, Rollout rollout) {
+    private Map<InstanceRef, Long> restartMillis(long clockMillis, Rollout rollout) {
         TreeMap<InstanceRef, Long> elapsed = new TreeMap<>();
         rollout.targets().forEach((instance, target) -> {
+            // A process that has run, and then stopped in an orderly way, ends a crash loop.
+            if (target.progress().cause() == TargetCause.LEFT) returns.remove(instance);
             if (target.progress().state() == InstanceState.RESTARTING) {
                 // Neither a slow shutdown nor the reconnects of the old process count against the new one.
                 if (target.progress().starts() > 0 && started.add(instance)) {

@@ -9,6 +9,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.RolloutReasons;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The restarts of one rollout at one moment. It decides which instance restarts next, and when a restart has failed. */
 final class RestartSequence {
@@ -28,6 +30,7 @@ final class RestartSequence {
     // Long enough for a service manager to start a supervisor again, and for an election.
     private static final long RELOAD_ABSENCE_MILLIS = 30_000;
 
+    private final Rollout rollout;
     private final RolloutRecord record;
     private final RestartPlan plan;
     private final CoordinatorInput input;
@@ -38,6 +41,7 @@ final class RestartSequence {
     private final Set<String> restartingIds = new TreeSet<>();
 
     RestartSequence(Rollout rollout, CoordinatorInput input) {
+        this.rollout = rollout;
         this.record = rollout.record();
         this.plan = record.plan().restarts();
         this.input = input;
@@ -92,9 +96,11 @@ final class RestartSequence {
 
     /** Each new instance replaces only one, so that it cannot hide a release that stops every restarted instance. */
     private boolean hasSuccessor(String application) {
-        long newcomers = input.concerned().stream()
+        Stream<InstanceRef> enrolled = targets.entrySet().stream()
+                .filter(each -> each.getValue().progress().isNewcomer())
+                .map(Map.Entry::getKey);
+        long newcomers = Stream.concat(enrolled, input.concerned().stream().filter(each -> !targets.containsKey(each)))
                 .filter(each -> each.application().equals(application))
-                .filter(each -> !targets.containsKey(each))
                 .count();
         long gone = targets.entrySet().stream()
                 .filter(each -> each.getKey().application().equals(application))
@@ -137,12 +143,13 @@ final class RestartSequence {
                 String why = "it was disconnected for " + RolloutReasons.formatMillis(RELOAD_ABSENCE_MILLIS)
                         + " during its turn";
                 if (!record.phase().isUndo() && input.rules().dropsTargets() && mayGoOnWithout(instance))
-                    return dropProcess(instance.id(), RolloutReasons.describeMissedTurn(why));
+                    return dropProcess(instance.id(), TargetCause.MISSED_TURN.encode() + why);
                 changes.add(change(instance, target, InstanceState.LOST, why));
-            } else if (restarting && input.restartMillis().getOrDefault(instance, 0L) >= plan.timeoutMillis()) {
+            } else if (restarting
+                    && input.timers().restartMillis().getOrDefault(instance, 0L) >= plan.timeoutMillis()) {
                 boolean stalled = isStalled(progress);
                 String why = stalled
-                        ? RolloutReasons.describeStall(plan.timeoutMillis())
+                        ? TargetCause.STALLED.encode() + RolloutReasons.formatMillis(plan.timeoutMillis())
                         : "it was not ready within " + plan.timeoutMillis() / 1000 + " s";
                 if (stalled && mayGoOnWithout(instance)) return dropProcess(instance.id(), why);
                 // The rollback restarts a failed instance, but not a lost one.
@@ -179,16 +186,17 @@ final class RestartSequence {
                 .toList();
         if (others.stream().anyMatch(InstanceProgress::isBackFromRestart)) return true;
         long earlier = others.stream()
-                .filter(each -> RolloutReasons.isStalled(each) || RolloutReasons.missedTurn(each))
+                .filter(each -> each.cause() == TargetCause.STALLED || each.cause() == TargetCause.MISSED_TURN)
                 .count();
-        long remaining =
-                others.stream().filter(each -> !each.state().isRefusal()).count();
+        long remaining = others.stream()
+                .filter(each -> !each.state().isRefusal() && !each.isNewcomer())
+                .count();
         boolean hangs = !input.absentMillis().containsKey(stalled);
         return hangs ? earlier < HUNG_MAX && remaining > 0 : earlier == 0 && remaining > 1;
     }
 
     /** Returns the transition that adds to a rollback the instances that have connected during the rollout. They may have started with its release. */
-    Optional<Transition> enrolForRollback(Rollout rollout) {
+    Optional<Transition> enrolForRollback() {
         if (record.phase() != Phase.ROLLING_BACK
                 || !plan.isRequested()
                 || input.elapsedMillis() >= FleetRules.RECONNECTION_MILLIS) return Optional.empty();
@@ -208,17 +216,30 @@ final class RestartSequence {
             return Moves.mark(changes);
         }
         if (record.paused() || input.waits() || isRestartedInstanceAway()) return Optional.empty();
+        StartWait starts = new StartWait(rollout, input);
         pending.forEach((instance, target) -> {
             // An instance that has died would hold the turn until the timeout.
             if (!record.phase().isUndo() && input.absentMillis().containsKey(instance)) return;
-            if (restartingIds.size() + changes.size() < plan.batch() && !restartingIds.contains(instance.id()))
+            if (restartingIds.size() + changes.size() < plan.batch()
+                    && !restartingIds.contains(instance.id())
+                    && starts.tryStop(instance))
                 changes.add(change(
                         instance,
                         target,
                         InstanceState.RESTARTING,
                         target.progress().reason()));
         });
-        return Moves.mark(changes);
+        return Moves.mark(changes).or(starts::requestReports);
+    }
+
+    /** Returns whether the next restarts would stop the last instance that serves, while another one may be starting. */
+    boolean waitsForStart() {
+        StartWait starts = new StartWait(rollout, input);
+        Map<String, Integer> stopped = new TreeMap<>();
+        for (InstanceRef each : pending.keySet())
+            if (stopped.merge(each.application(), 1, Integer::sum) <= plan.batch() && !starts.tryStop(each))
+                return true;
+        return false;
     }
 
     /** Returns whether an instance that came back from its restart has no connection again. */

@@ -1,7 +1,5 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.rollout.record.RolloutRecord;
-
 /**
  * An operator's command for a running rollout.
  *
@@ -27,13 +25,12 @@ public record RolloutControl(Kind kind, String author, String reason, StopCause 
         ABORT
     }
 
-    /** Returns whether an operator has paused a rollout, and not the server. */
-    public static boolean isPausedByCommand(RolloutRecord record) {
-        return record.paused() && record.reason().startsWith("paused by ");
-    }
-
     /** Returns the reason to store in the record: {@code word by author: reason}. */
     String formatReason(String word) {
-        return word + " by " + author + (reason.isEmpty() ? "" : ": " + reason);
+        return word + " by " + describeAuthor();
+    }
+
+    String describeAuthor() {
+        return author + (reason.isEmpty() ? "" : ": " + reason);
     }
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
  */
 record StageCohort(long bound, List<InstanceRef> members) {
     /**
-     * Returns the first remaining targets in cohort order: as many as the stage allows (R5), and all that have the
-     * release.
+     * Returns the first remaining targets in cohort order: as many as the stage allows (R5), all that have the
+     * release, and those that were promoted for their applications.
      */
     static StageCohort of(Rollout rollout, Strategy.Progressive plan, int stage) {
         Map<InstanceRef, Long> remaining = findPlaces(rollout);
@@ -32,12 +32,18 @@ record StageCohort(long bound, List<InstanceRef> members) {
         int count = Math.min(plan.limit(stage, remaining.size()), places.length);
         // Targets with the same position are included or excluded together.
         while (count > 0 && count < places.length && places[count - 1] == places[count]) count--;
+        while (count < places.length && places[count] <= rollout.record().at().bound() + TargetPlacement.PROMOTION_GAP)
+            count++;
         return upTo(rollout, remaining, count == 0 ? -1 : places[count - 1]);
     }
 
     /** Returns the present cohort without its dropped members. */
     static StageCohort remaining(Rollout rollout) {
         return upTo(rollout, findPlaces(rollout), -1);
+    }
+
+    long countApplications() {
+        return members.stream().map(InstanceRef::application).distinct().count();
     }
 
     /** Counts the dropped targets that the files still name as canaries. */

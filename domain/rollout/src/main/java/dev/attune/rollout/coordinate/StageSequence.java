@@ -31,13 +31,14 @@ final class StageSequence {
     /** Returns the transition to the next stage, or to the switch after the last one. */
     Transition enterNext() {
         int next = record.at().stage() + 1;
-        String why = "";
+        String why = next == 0 ? StartWait.describeRisk(rollout, input.rules()) : "";
         if (rollout.listRemaining().isEmpty()) {
             if (next >= plan.stages().size()) why = Coordinator.UNCHECKED;
             else if (plan.stages().get(next).judged()) why = "the stage waits for an instance to connect";
         }
         Transition enter = Moves.enterStage(rollout, next, why, input.nowMillis());
-        return new CanaryReplacement(rollout, plan, input).dropAbsent().orElse(enter);
+        CanaryReplacement canaries = new CanaryReplacement(rollout, plan, input);
+        return canaries.dropAbsent().or(() -> canaries.coverApplications(next)).orElse(enter);
     }
 
     /** Returns the transition that ends the stage, if it is over. Call it only when every canary has responded. */

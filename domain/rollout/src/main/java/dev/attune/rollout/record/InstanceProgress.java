@@ -66,6 +66,20 @@ public record InstanceProgress(
         return new InstanceProgress(state, reason, atStep, timeMillis, restarted, dropped, placement, count);
     }
 
+    public TargetCause cause() {
+        return TargetCause.decode(state, reason);
+    }
+
+    /** Returns whether nothing shows yet that the instance has completed its start. */
+    public boolean mayBeStarting() {
+        return cause() == TargetCause.STARTING || (state == InstanceState.OFFERED && cause() != TargetCause.STARTED);
+    }
+
+    /** Returns whether the instance has {@linkplain TargetPlacement#NEWCOMER joined late}. Once it is restarted, it counts like any other. */
+    public boolean isNewcomer() {
+        return placement.place() == TargetPlacement.NEWCOMER && !restarted;
+    }
+
     /** Returns why the instance abstained in its last response; empty if it did not. */
     public Optional<String> findAbstention() {
         return state.isRefusal() ? Optional.empty() : Answer.findAbstention(reason);

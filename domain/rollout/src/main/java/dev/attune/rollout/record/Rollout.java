@@ -43,26 +43,14 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
         return target != null && PhaseDirectives.inCohort(record, instance, target.progress());
     }
 
-    /** Returns whether a stage began without targets or has lost one. Instances that connect later then become targets, too. */
+    /** Returns whether a stage began without targets or has lost one. Instances that connect later can then become canaries. */
     public boolean isFleetChanging() {
         return record.phase() == Phase.STAGE
                 && (targets.isEmpty()
                         || targets.values().stream()
                                 .map(Target::progress)
                                 .anyMatch(each ->
-                                        each.dropped() || !each.placement().equals(TargetPlacement.INITIAL)));
-    }
-
-    /** Returns whether the coordinator needs to know the instances that are not targets yet. */
-    public boolean needsNewcomers() {
-        return isFleetChanging()
-                || (record.phase() == Phase.ROLLING_BACK
-                        && record.plan().restarts().isRequested())
-                || (record.phase() == Phase.DO_COMMIT && record.plan().isPublished())
-                || (record.phase() == Phase.DO_COMMIT
-                        && targets.values().stream()
-                                .anyMatch(each -> each.progress().state().isRefusal()))
-                || targets.values().stream().anyMatch(each -> each.progress().state() == InstanceState.RESTARTING);
+                                        each.dropped() || !each.placement().isOriginal()));
     }
 
     /** Returns a copy that later changes to the targets do not affect. */

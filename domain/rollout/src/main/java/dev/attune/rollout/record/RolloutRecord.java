@@ -58,6 +58,10 @@ public record RolloutRecord(
         return plan.isDirect() && phase() == Phase.COMMITTED;
     }
 
+    public StepCause cause() {
+        return StepCause.decode(reason);
+    }
+
     public long step() {
         return at.step();
     }

@@ -14,6 +14,12 @@ public record TargetPlacement(long place, int canaryStops, int otherStops) {
     /** The position of a target that belongs to no stage, and gets the release at the end. */
     public static final long LAST = Long.MAX_VALUE;
 
+    /** The position of a target that has neither voted nor been a canary, because it came too late. It occurs only after the switch. */
+    public static final long NEWCOMER = LAST - 1;
+
+    /** How far behind the cohort's bound a target is placed so that it becomes the canary of its application. */
+    public static final long PROMOTION_GAP = 512;
+
     /** The placement of a target to which nothing has happened. */
     public static final TargetPlacement INITIAL = new TargetPlacement(BY_HASH, 0, 0);
 
@@ -21,6 +27,11 @@ public record TargetPlacement(long place, int canaryStops, int otherStops) {
         if (place < BY_HASH) throw new IllegalArgumentException("place: " + place + " (expected: >= -1)");
         if (canaryStops < 0) throw new IllegalArgumentException("canaryStops: " + canaryStops + " (expected: >= 0)");
         if (otherStops < 0) throw new IllegalArgumentException("otherStops: " + otherStops + " (expected: >= 0)");
+    }
+
+    /** Returns whether the target has had its position since the first stage began, before which the bound is -1. */
+    public boolean isOriginal() {
+        return place == BY_HASH || place == PROMOTION_GAP - 1;
     }
 
     public TargetPlacement withPlace(long other) {

@@ -11,7 +11,9 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.TargetPlacement;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well, unless a new instance
  * has replaced it. Only a process that started with the release judges a restart, so an instance that dies before its turn is dropped, and
  * one that fails a start with the earlier release keeps its place.
+ * A newcomer may run other code, or be broken anyway, so it counts only if it was running and refused the switch, or if its restart fails.
  * An application whose instances have all stopped in an orderly way needs no confirmation, and the result names it.
  * An instance that was broken before the release arrives here as an abstention, and one that only observes is never a target.
  */
@@ -50,11 +53,6 @@ public final class FleetRules {
 
     /** The cause with which a node abstains for a process that started with a release, or that the release does not affect. */
     public static final String NOT_SWITCHED = Answer.NOT_SWITCHED;
-
-    private static final String STOPPED = "it shut down; the rollout goes on without it";
-
-    private static final String ENDED_ITSELF = "it shut down without a signal";
-    private static final String STOPPED_AT_START = "it started with the release and shut down";
 
     private FleetRules() {}
 
@@ -142,14 +140,14 @@ public final class FleetRules {
 
     /** One instance that has vanished outweighs any number that have stopped. */
     private static boolean hasLeft(Rollout rollout, String application) {
-        List<String> reasons = rollout.targets().entrySet().stream()
+        List<TargetCause> causes = rollout.targets().entrySet().stream()
                 .filter(each -> each.getKey().application().equals(application))
                 .map(each -> each.getValue().progress())
-                .filter(each -> each.state().isRefusal() && !each.reason().equals(STOPPED_AT_START))
-                .map(each -> endedItself(each) ? STOPPED : each.reason())
+                .filter(each -> each.state().isRefusal() && each.cause() != TargetCause.LEFT_AT_START)
+                .map(each -> each.cause().isOrderlyStop() ? TargetCause.LEFT : each.cause())
                 .distinct()
                 .toList();
-        return reasons.equals(List.of(STOPPED)) && !hasVanished(rollout, application);
+        return causes.equals(List.of(TargetCause.LEFT)) && !hasVanished(rollout, application);
     }
 
     private static boolean hasVanished(Rollout rollout, String application) {
@@ -161,7 +159,11 @@ public final class FleetRules {
         RolloutRecord record = rollout.record();
         if (record.phase() != Phase.DO_COMMIT) return new TreeSet<>();
         Set<String> voted = new TreeSet<>();
-        if (needsStart(rollout)) rollout.targets().keySet().forEach(each -> voted.add(each.application()));
+        if (needsStart(rollout))
+            rollout.targets().forEach((instance, target) -> {
+                if (!target.progress().isNewcomer() || record.cause() == StepCause.CRASH_LOOP)
+                    voted.add(instance.application());
+            });
         if (record.plan().strategy() instanceof Strategy.Checked checked) voted.addAll(checked.voted());
         // Where the rollout has held the vote, a target that was lost in this step had voted.
         if (record.plan().strategy() instanceof Strategy.Checked checked && !checked.published())
@@ -173,12 +175,12 @@ public final class FleetRules {
         if (voted.isEmpty()) return new TreeSet<>();
         FleetTally reports = FleetTally.of(rollout);
         SortedSet<String> lost = listUnconfirmed(reports, voted);
-        for (Response each : reports.others())
-            if (each.state() != Response.State.SILENT
-                    && !each.state().objects()
-                    && !each.reason().equals(NOT_SWITCHED)
-                    && !(each.state() == Response.State.ABSTAINED && hasVanished(rollout, each.application())))
-                lost.remove(each.application());
+        rollout.targets().forEach((instance, target) -> {
+            InstanceProgress progress = target.progress();
+            if (progress.state().isRefusal() || progress.cause() == TargetCause.NOT_SWITCHED) return;
+            boolean abstained = Response.of(record, instance, progress).state() == Response.State.ABSTAINED;
+            if (!abstained || !hasVanished(rollout, instance.application())) lost.remove(instance.application());
+        });
         return lost;
     }
 
@@ -207,13 +209,44 @@ public final class FleetRules {
             Rollout rollout, InstanceRef instance, InstanceProgress progress, String reason, long nowMillis) {
         RolloutRecord record = rollout.record();
         if (record.phase().isUndo() || progress.restarted()) return Optional.empty();
+        if (progress.isNewcomer())
+            return Optional.of(excuseNewcomer(
+                    record, instance, progress.advance(InstanceState.LOST, reason, record.step(), nowMillis)));
         boolean hasRelease = PhaseDirectives.hasRelease(record, instance, progress);
         if (hasRelease && diedBeforeItsTurn(rollout, progress))
             return Optional.of(
-                    dropStopped(record, instance, progress, RolloutReasons.NOT_RESTARTED + reason, nowMillis));
+                    dropStopped(record, instance, progress, TargetCause.DIED_BEFORE_TURN.encode() + reason, nowMillis));
         return progress.abstains() || (record.plan().strategy() instanceof Strategy.Progressive && !hasRelease)
                 ? Optional.of(drop(record, instance, progress, reason, nowMillis))
                 : Optional.empty();
+    }
+
+    /** Returns the progress of a newcomer whose refusal does not count against the release. The result names it. */
+    public static InstanceProgress excuseNewcomer(
+            RolloutRecord record, InstanceRef instance, InstanceProgress refusal) {
+        return drop(record, instance, refusal, RolloutReasons.describeExcused(refusal), refusal.timeMillis());
+    }
+
+    /** Returns whether a target was never seen running before the switch, and does not count as a newcomer yet. */
+    public static boolean isUnproven(RolloutRecord record, InstanceProgress progress) {
+        if (record.phase() != Phase.DO_COMMIT
+                || !progress.mayBeStarting()
+                || progress.isNewcomer()
+                || progress.state() == InstanceState.APPLIED) return false;
+        // A running instance can be last because of a canary rule, but then it was placed before the switch.
+        if (progress.placement().place() == TargetPlacement.LAST) return progress.step() == record.step();
+        return !progress.placement().isOriginal() || progress.cause() != TargetCause.OTHER;
+    }
+
+    /** Returns whether the release has gone to a fleet in a crash loop, and no process has passed the checks of a restart yet. */
+    public static boolean lacksCanary(Rollout rollout) {
+        return rollout.record().cause() == StepCause.CRASH_LOOP
+                && rollout.targets().values().stream()
+                        .noneMatch(each -> each.progress().isBackFromRestart());
+    }
+
+    private static boolean missedRestart(InstanceProgress progress) {
+        return progress.dropped() && progress.cause().isMissedRestart();
     }
 
     private static boolean diedBeforeItsTurn(Rollout rollout, InstanceProgress progress) {
@@ -225,13 +258,13 @@ public final class FleetRules {
                 rollout.targets().values().stream().map(Target::progress).toList();
         return rollout.record().phase() == Phase.DO_COMMIT
                 || all.stream().anyMatch(InstanceProgress::isBackFromRestart)
-                || all.stream().noneMatch(RolloutReasons::missedRestart);
+                || all.stream().noneMatch(FleetRules::missedRestart);
     }
 
     /** Returns whether an instance must start to confirm the release, which takes longer than a reconnection. */
     public static boolean needsStart(Rollout rollout) {
         return rollout.record().plan().restarts().isRequested()
-                || rollout.targets().values().stream().map(Target::progress).anyMatch(RolloutReasons::missedRestart);
+                || rollout.targets().values().stream().map(Target::progress).anyMatch(FleetRules::missedRestart);
     }
 
     /** Returns the progress of a target after an orderly stop; empty if the stop changes nothing. */
@@ -250,14 +283,10 @@ public final class FleetRules {
                 && progress.state() == InstanceState.OFFERED
                 && progress.step() == record.step();
         boolean starting = progress.starts() > 0 && progress.state() != InstanceState.APPLIED;
-        String reason = how == Departure.ENDED_ITSELF && record.phase() == Phase.STAGE ? ENDED_ITSELF : STOPPED;
-        return Optional.of(dropStopped(
-                record, instance, progress, enrolledLate || starting ? STOPPED_AT_START : reason, nowMillis));
-    }
-
-    /** Returns whether a stage has dropped a target that ended without a signal. */
-    public static boolean endedItself(InstanceProgress progress) {
-        return progress.dropped() && progress.reason().equals(ENDED_ITSELF);
+        TargetCause cause = TargetCause.LEFT;
+        if (how == Departure.ENDED_ITSELF && record.phase() == Phase.STAGE) cause = TargetCause.ENDED_ITSELF;
+        if (enrolledLate || starting) cause = TargetCause.LEFT_AT_START;
+        return Optional.of(dropStopped(record, instance, progress, cause.encode(), nowMillis));
     }
 
     /**
@@ -267,12 +296,18 @@ public final class FleetRules {
      */
     public static Optional<InstanceProgress> afterEarlyStop(
             RolloutRecord record, InstanceRef instance, @Nullable InstanceProgress successor, long nowMillis) {
-        if (successor != null && !successor.findAbstention().equals(Optional.of(NOT_SWITCHED))) return Optional.empty();
+        if (successor != null && successor.cause() != TargetCause.NOT_SWITCHED) return Optional.empty();
         if (record.phase() != Phase.DO_COMMIT
                 || !(record.plan().strategy() instanceof Strategy.Checked checked)
                 || !checked.voted().contains(instance.application())) return Optional.empty();
         return Optional.of(new InstanceProgress(
-                InstanceState.LOST, STOPPED, record.step(), nowMillis, false, true, TargetPlacement.INITIAL));
+                InstanceState.LOST,
+                TargetCause.LEFT.encode(),
+                record.step(),
+                nowMillis,
+                false,
+                true,
+                TargetPlacement.INITIAL));
     }
 
     /** Returns the progress of a target that has stopped for good. A stage counts the stop, because the release may be its cause. */
@@ -327,6 +362,6 @@ public final class FleetRules {
 
     /** Returns whether a connected instance can become a target again. A process that hangs in its shutdown is still connected. */
     public static boolean mayReturn(InstanceProgress progress) {
-        return progress.dropped() && !RolloutReasons.isStalled(progress);
+        return progress.dropped() && progress.cause() != TargetCause.STALLED;
     }
 }

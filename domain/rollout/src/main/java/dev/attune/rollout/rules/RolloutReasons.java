@@ -6,6 +6,7 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.TargetCause;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +16,7 @@ import java.util.stream.Stream;
 
 /** The sentences in which a rollout names an instance, and quotes its reason after a colon. */
 public final class RolloutReasons {
-    /** The start of the reason of an instance that was lost before any of its processes ran the release. */
-    static final String NOT_RESTARTED = "it did not restart: ";
 
-    private static final String STALLED = NOT_RESTARTED + "no new process started within ";
-    private static final String MISSED_TURN = NOT_RESTARTED + "its host vanished: ";
     private static final String REJECTED = " rejected the release";
     private static final String FAILED = " could not apply the release";
     private static final String LOST = " is unresponsive";
@@ -42,10 +39,14 @@ public final class RolloutReasons {
 
     /** Returns why an instance that rejected the release, failed or is lost counts against the release. */
     static String describe(InstanceRef instance, InstanceProgress progress) {
+        return instance + describeRefusal(progress);
+    }
+
+    private static String describeRefusal(InstanceProgress progress) {
         String phrase = progress.state() == InstanceState.REJECTED ? REJECTED : FAILED;
         if (progress.state() == InstanceState.LOST) phrase = LOST;
-        if (progress.restarted() && !isStalled(progress)) phrase = RESTART_FAILED;
-        return instance + phrase + (progress.reason().isEmpty() ? "" : ": " + progress.reason());
+        if (progress.restarted() && progress.cause() != TargetCause.STALLED) phrase = RESTART_FAILED;
+        return phrase + (progress.reason().isEmpty() ? "" : ": " + progress.reason());
     }
 
     /** Returns a sentence like that of {@code describe}, for a response that no rollout has stored. */
@@ -70,28 +71,9 @@ public final class RolloutReasons {
         return causes.apply(first.getValue().progress()).map(cause -> first.getKey() + others + phrase + ": " + cause);
     }
 
-    /** Returns the reason of an instance whose old process hangs, or whose supervisor has started no new one. */
-    public static String describeStall(long timeoutMillis) {
-        return STALLED + formatMillis(timeoutMillis);
-    }
-
-    /** Returns whether a target has the reason of {@link #describeStall}. */
-    public static boolean isStalled(InstanceProgress progress) {
-        return progress.state() == InstanceState.LOST && progress.reason().startsWith(STALLED);
-    }
-
-    /** Returns the reason of a supervisor that has vanished during its turn. */
-    public static String describeMissedTurn(String absence) {
-        return MISSED_TURN + absence;
-    }
-
-    /** Returns whether a target has the reason of {@link #describeMissedTurn}. */
-    public static boolean missedTurn(InstanceProgress progress) {
-        return progress.dropped() && progress.reason().startsWith(MISSED_TURN);
-    }
-
-    static boolean missedRestart(InstanceProgress progress) {
-        return progress.dropped() && progress.reason().startsWith(NOT_RESTARTED);
+    /** Returns the reason of a newcomer whose refusal does not count. */
+    static String describeExcused(InstanceProgress refusal) {
+        return TargetCause.EXCUSED_NEWCOMER.encode() + describeRefusal(refusal).strip();
     }
 
     /** Names the applications that have stopped in an orderly way without a confirmation; empty for none. */
@@ -105,12 +87,16 @@ public final class RolloutReasons {
     public static String describeGaps(Rollout rollout) {
         return Stream.of(
                         describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
-                                .filter(reason -> missedRestart(progress))),
+                                .filter(reason ->
+                                        progress.dropped() && progress.cause().isMissedRestart())),
+                        describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
+                                .filter(reason -> progress.cause() == TargetCause.EXCUSED_NEWCOMER)),
                         describeFirst(rollout, SKIPPED, progress -> Optional.of(
                                         "this needs an application that has opted in, with a current SDK")
                                 .filter(cause ->
                                         rollout.record().plan().restarts().scope() == RestartScope.ALL
                                                 && progress.state() == InstanceState.APPLIED
+                                                && !progress.isNewcomer()
                                                 && !progress.restarted())),
                         describeFirst(rollout, UNCHECKED, progress -> Answer.findUnchecked(progress.reason())),
                         describeAbstentions(rollout))

@@ -26,6 +26,8 @@ import dev.attune.rollout.rules.Departure;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("What a node asks its instances, and what it stores of their answers")
 final class AgentTest {
@@ -104,6 +106,25 @@ final class AgentTest {
         agent.unsubscribed(1);
         agent.subscribed(3, "prod", ONE);
         assertThat(due()).as("whoever connects again").containsExactly("3 PREPARE 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, PREPARED, FAILED",
+        "true, true, APPLIED, APPLIED",
+        "true, false, PREPARED, APPLIED",
+        "false, true, PREPARED, APPLIED"
+    })
+    void successorOfACrashedProcess_cannotBeTheFirstToConfirm(
+            boolean level6, boolean newProcess, InstanceState other, InstanceState stored) {
+        agent.setAwaitsFleet(level6);
+        begin(InstanceState.PREPARED, Phase.DO_COMMIT);
+        target(TWO, other);
+        agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.ALL, newProcess));
+        due();
+        answer(1, Answer.Kind.APPLIED);
+
+        assertThat(written()).containsExactly(stored);
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class Scene {
     private final TreeSet<InstanceRef> connected = new TreeSet<>();
     private final TreeMap<InstanceRef, Long> absent = new TreeMap<>();
     private final List<FilePointerState> files = new ArrayList<>();
+    private final FleetCensus census = new FleetCensus();
     private RolloutRecord record;
     private long revision = 10;
     private long recordRevision = 10;
@@ -39,6 +41,7 @@ final class Scene {
     private boolean waits;
     private Map<InstanceRef, Long> restarting = Map.of();
     private @Nullable VerdictRecord verdict;
+    boolean polls = true;
     List<PointerMove> pointers = List.of();
 
     @Nullable StopCause cause;
@@ -66,8 +69,20 @@ final class Scene {
     }
 
     CoordinatorInput around() {
+        if (polls)
+            census.recordVoters(
+                    rollout(), new FleetCensus.Poll(Map.of("n", List.copyOf(connected)), Set.of()), revision);
         return new CoordinatorInput(
-                connected, absent, elapsed, 2_000, files, waits, verdict, restarting, elapsed - votedAt, rules);
+                connected,
+                absent,
+                elapsed,
+                2_000,
+                files,
+                waits,
+                verdict,
+                new CoordinatorInput.Timers(restarting, elapsed - votedAt, elapsed),
+                census.findAtSwitch(rollout()),
+                rules);
     }
 
     /** Carries out what is due until nothing is. */
@@ -167,6 +182,12 @@ final class Scene {
     Scene connect(int number) {
         connected.add(Samples.instance(number));
         return returned(number);
+    }
+
+    /** Adds an instance before the first step. */
+    Scene with(InstanceRef instance) {
+        connected.add(instance);
+        return this;
     }
 
     Scene rules(ClusterRules given) {

@@ -61,6 +61,8 @@ record ComparisonGroups(SortedMap<SignalScope, SortedMap<String, ComparisonSide>
         for (int stage = record.at().stage() - 1; stage >= 0; stage--) {
             int count = Math.min(progressive.limit(stage, places.length), places.length);
             if (count == 0) break;
+            // The first canaries of several applications share one position.
+            while (count < places.length && places[count] == places[count - 1]) count++;
             if (count < places.length && places[count] <= record.at().bound()) return places[count - 1];
         }
         return -1;

@@ -181,6 +181,8 @@ final class RestartsTest extends OrdersOnNode {
         assertThat(status).isEqualTo(201);
         assertThat(ended("repair", number).get("phase").asText()).isEqualTo("ROLLED_BACK");
         await().until(() -> events.stream().anyMatch(each -> each.endsWith("starts with 3")));
+        // Otherwise, the remaining restarts would add events to the next test.
+        ended("repair", number + 1);
     }
 
     @Test

@@ -244,7 +244,7 @@ final class RolloutsTest extends OrdersOnNode {
                 assertThat(ended("late", number).get("phase").asText()).isEqualTo("COMMITTED");
                 await().until(() -> late.getString("v", "-").equals("2"));
                 assertThat(late.getString("n", "-")).isEqualTo("1");
-                assertThat(ended("late", number).get("targets").asInt()).isEqualTo(1);
+                assertThat(ended("late", number).get("targets").asInt()).isEqualTo(2);
             }
         }
     }

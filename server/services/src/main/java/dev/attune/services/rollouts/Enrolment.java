@@ -7,6 +7,7 @@ import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
@@ -40,6 +41,7 @@ final class Enrolment {
     /** Returns a transition in which the new targets that would not get the rollout's values belong to no stage. Blocks. */
     Transition deferOverridden(Rollout rollout, Transition transition) {
         if (!(transition instanceof Transition.Mark mark)
+                || rollout.record().phase() == Phase.DO_COMMIT
                 || mark.changes().stream().noneMatch(each -> enrols(rollout, each))) return transition;
         Set<InstanceRef> last = overridden.find(rollout.record());
         return new Transition.Mark(mark.changes().stream()

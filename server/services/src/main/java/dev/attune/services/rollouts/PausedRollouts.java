@@ -1,8 +1,8 @@
 package dev.attune.services.rollouts;
 
 import dev.attune.api.health.Finding;
-import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.services.problems.FirstSeen;
 import dev.attune.services.problems.OpenProblem;
 import dev.attune.services.problems.ProblemScope;
@@ -35,7 +35,7 @@ public final class PausedRollouts implements ProblemSource {
 
     private OpenProblem describe(RolloutRecord rollout, long nowMillis) {
         String address = rollout.environment() + "/" + rollout.number();
-        boolean byPerson = RolloutControl.isPausedByCommand(rollout);
+        boolean byPerson = rollout.cause() == StepCause.PAUSED_BY_COMMAND;
         boolean watched = byPerson && nowMillis - paused.note(address, nowMillis) < FORGOTTEN_MILLIS;
         List<String> applications = rollout.plan().files().stream()
                 .map(each -> each.file().application())

@@ -112,6 +112,11 @@ final class RolloutAgent {
         agent.setCountsStarts(countsStarts);
     }
 
+    /** See {@link Agent#setAwaitsFleet}. Call it again after {@link #restart}. */
+    void setAwaitsFleet(boolean awaitsFleet) {
+        agent.setAwaitsFleet(awaitsFleet);
+    }
+
     boolean countsStarts() {
         return countsStarts;
     }

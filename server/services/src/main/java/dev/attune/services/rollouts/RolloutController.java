@@ -21,7 +21,6 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutRecord;
 import java.time.Clock;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +57,9 @@ final class RolloutController {
     // The environments with a poll in progress.
     private final Set<String> polling = new HashSet<>();
     private int enrolling;
+    private int seeking;
     // Until the node has found out, nothing is stored that an earlier version would misread.
-    private ClusterRules rules = new ClusterRules(false, false, false);
+    private ClusterRules rules = new ClusterRules(false, false, false, false);
 
     /**
      * The services that the node provides.
@@ -97,9 +97,10 @@ final class RolloutController {
 
         @Nullable SortedSet<InstanceRef> affected;
 
-        // Instances that may replace others. One step of the coordinator sees them.
-        SortedSet<InstanceRef> newcomers = Collections.emptySortedSet();
         boolean seekingNewcomers;
+        // Whether newcomers are to be sought, and the step at which that last happened.
+        boolean seekDue;
+        long soughtStep;
         List<FilePointerState> files = List.of();
         List<String> unreachable = List.of();
         // The nodes whose instances are missing from the targets, even if the nodes respond later.
@@ -156,9 +157,11 @@ final class RolloutController {
             if (!record.paused() && !rollouts.waits(record)) readPointerStates(record, state);
             return;
         }
+        if (state.seekDue || (state.census.needsPoll(rollout) && state.soughtStep != record.step()))
+            seekNewcomers(id, record, state);
         CoordinatorInput input = buildInput(id, rollout, state);
         state.files = List.of();
-        state.newcomers = Collections.emptySortedSet();
+
         // Pass a copy, because the targets keep changing while the transaction is built.
         Coordinator.step(rollout, input)
                 .map(state::annotate)
@@ -231,17 +234,17 @@ final class RolloutController {
         SortedSet<InstanceRef> affected = state.affected;
         // Call this first, because a new step resets the reconnect counts.
         long elapsed = state.presence.elapsedMillis(now, record.step());
-        Map<InstanceRef, Long> restarting = state.presence.restartMillis(now, rollout);
+        CoordinatorInput.Timers timers = state.presence.measure(now, rollout);
         return new CoordinatorInput(
-                record.phase() == Phase.PENDING && affected != null ? affected : state.newcomers,
+                record.phase() == Phase.PENDING && affected != null ? affected : state.census.listNewcomers(rollout),
                 state.presence.absentMillis(now),
                 elapsed,
                 host.clock().millis(),
                 state.files,
                 rollouts.waits(record),
                 rollouts.verdict(id),
-                restarting,
-                state.presence.votedMillis(now, rollout),
+                timers,
+                state.census.findAtSwitch(rollout),
                 rules);
     }
 
@@ -303,21 +306,26 @@ final class RolloutController {
             Rollout rollout = rollouts.find(id);
             if (rollout == null || !id.environment().equals(environment)) return;
             state.presence.observe(now, rollout.targets().keySet(), state.update(poll));
-            if (rollout.needsNewcomers() && !state.seekingNewcomers) seekNewcomers(id, rollout.record(), state);
+            state.seekDue = rollout.record().phase() != Phase.QUEUED;
         });
         host.settle().run();
     }
 
     private void seekNewcomers(RolloutId id, RolloutRecord record, LeaderState state) {
+        if (state.seekingNewcomers || seeking == CONCURRENT_ENROLMENTS) return;
         long revision = rollouts.revision();
+        seeking++;
+        state.seekDue = false;
+        state.soughtStep = record.step();
         state.seekingNewcomers = true;
         enrolment.pollVoters(record).whenComplete((view, failure) -> host.lane().execute(() -> {
+            seeking--;
             state.seekingNewcomers = false;
             Rollout rollout = rollouts.find(id);
             // The next poll follows in a second.
-            if (failure != null || rollout == null || state.busy) return;
+            if (failure != null || rollout == null) return;
             SortedSet<InstanceRef> newcomers = view.value().findNewcomers(rollout, revision);
-            if (hasRoomForTargets(newcomers.size())) state.newcomers = newcomers;
+            if (hasRoomForTargets(newcomers.size())) state.census.recordVoters(rollout, view.value(), revision);
             host.settle().run();
         }));
     }

@@ -128,7 +128,10 @@ public final class RolloutJson {
                 states,
                 inactive.isEmpty() ? null : new RolloutResponse.NotInEffect(inactive.size(), inactive.get(0)),
                 emptyToNull(assessments),
-                toRestarts(rollout));
+                toRestarts(rollout),
+                positiveOrNull((int) rollout.targets().values().stream()
+                        .filter(each -> each.progress().cause().isOrderlyStop())
+                        .count()));
     }
 
     private static RolloutResponse.@Nullable Restarts toRestarts(Rollout rollout) {
@@ -160,6 +163,7 @@ public final class RolloutJson {
                 progress.notInEffect(),
                 progress.step(),
                 time(progress.timeMillis()),
-                progress.restarted() ? true : null);
+                progress.restarted() ? true : null,
+                progress.cause().isOrderlyStop() ? true : null);
     }
 }

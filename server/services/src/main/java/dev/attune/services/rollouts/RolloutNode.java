@@ -162,13 +162,23 @@ public final class RolloutNode implements Voters {
         checkFeature(ClusterFeature.RESTARTS, agent::setUpgraded);
     }
 
+    private boolean awaitsFleet() {
+        return keyspace.compatibilityLevel().enables(Behavior.ROLLOUTS_AWAIT_FLEET);
+    }
+
     private void checkRules() {
+        // This level implies every feature, and the first stage must not begin without its rules.
+        if (awaitsFleet()) {
+            controller.setRules(ClusterRules.NEWEST);
+            return;
+        }
         checkFeature(
                 ClusterFeature.DEPARTURES,
                 available -> controller.setRules(new ClusterRules(
                         available,
                         keyspace.compatibilityLevel().enables(Behavior.SILENCE_REFUSES),
-                        agent.countsStarts())));
+                        agent.countsStarts(),
+                        awaitsFleet())));
     }
 
     /** Finds out whether all nodes have a feature, and passes the result on in the lane. */
@@ -295,6 +305,7 @@ public final class RolloutNode implements Voters {
         settling = true;
         lane.execute(() -> {
             settling = false;
+            if (recordsChanged && !rollouts.isEmpty()) agent.setAwaitsFleet(awaitsFleet());
             agent.settle();
             metrics.running(rollouts.all().size());
             if (recordsChanged) countMemory();
@@ -302,6 +313,7 @@ public final class RolloutNode implements Voters {
                     && rollouts.all().values().stream()
                             .anyMatch(each -> each.record().plan().restarts().isRequested()))
                 checkFeature(ClusterFeature.COUNTED_STARTS, agent::setCountsStarts);
+            if (recordsChanged && !rollouts.isEmpty() && (awaitsFleet() || leading.getAsBoolean())) checkRules();
             if (recordsChanged && servesRestartable) checkUpgraded();
             recordsChanged = false;
             if (!toMove) return;

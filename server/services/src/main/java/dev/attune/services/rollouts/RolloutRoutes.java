@@ -140,7 +140,7 @@ public final class RolloutRoutes implements Routes {
     private CompletableFuture<Reply> respondToStart(Request request, RolloutRecord record, long wait) {
         Principal caller = request.principal();
         return wait == 0
-                ? Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null, null))
+                ? Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null, null, null))
                         .now()
                 : afterStep(
                         request,

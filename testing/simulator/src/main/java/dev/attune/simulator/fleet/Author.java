@@ -79,8 +79,9 @@ final class Author {
             if (fleet.isHealed() || begun >= fleet.options().rollouts()) return;
             SimRolloutNode node = fleet.any(chance);
             // An incident is repaired by one release at a time.
-            boolean busy = fleet.options().incident()
-                    && !fleet.judge().board().running().isEmpty();
+            boolean busy =
+                    (fleet.options().incident() || fleet.options().climate().hasPods())
+                            && !fleet.judge().board().running().isEmpty();
             if (node != null && !busy && node.board().pointer(Coordinates.FILES.get(0)) != null) begin(node);
             begin();
         });
@@ -114,10 +115,24 @@ final class Author {
                 && plan.restarts().isRequested()
                 && files.get(0).after() != 0
                 && chance.below(4) == 0) fleet.judge().repairs().markFatal(files.get(0));
+        if (fleet.options().climate().hasPods()) plan = planForPods(files);
         RolloutRecord record = RolloutRecord.created(
                 number, plan, taken ? Phase.PENDING : Phase.QUEUED, fleet.time().now() / 1_000);
         if (!free) fleet.reach().mark(RolloutMarker.QUEUED_BEHIND_ANOTHER);
         node.propose(creation(record, taken, board), result -> {});
+    }
+
+    /** Returns a plan whose timeouts relate to a pod's start as the defaults do to a slow application. */
+    private RolloutPlan planForPods(List<FileMove> files) {
+        int kind = fleet.options().climate() == FleetOptions.Climate.CRASH_LOOP ? 0 : chance.below(6);
+        List<Stage> stages = kind < 2
+                ? List.of(Stage.count(1, 0, false))
+                : List.of(Stage.count(1, 400, false), Stage.percent(50, 200, false));
+        Strategy strategy = kind == 2
+                ? new Strategy.Atomic(Quorum.ALL, new Deadlines(1_000, 1_000, 1_000, 1_000))
+                : new Strategy.Progressive(stages, Strategy.Tolerance.NONE, 1_000, 1_000, 1_000);
+        RolloutPlan plan = new RolloutPlan(files, strategy, "ann", "", "", 500);
+        return kind < 4 ? plan.withRestarts(new RestartPlan(RestartScope.CHANGED, 1, 4_000)) : plan;
     }
 
     private static Operation.Txn creation(RolloutRecord record, boolean taken, Board board) {
@@ -190,7 +205,10 @@ final class Author {
                 if (fleet.isHealed())
                     kind = chance.below(2) == 0 ? RolloutControl.Kind.RESUME : RolloutControl.Kind.ABORT;
                 if (fleet.options().harmless() && kind == RolloutControl.Kind.ABORT) kind = RolloutControl.Kind.RESUME;
-                if (!fleet.isHealed() || rollout.record().paused()) command(node, rollout, kind);
+                if (fleet.options().climate().hasPods()) kind = RolloutControl.Kind.ABORT;
+                boolean meddles =
+                        !fleet.isHealed() && !fleet.options().climate().hasPods();
+                if (meddles || rollout.record().paused()) command(node, rollout, kind);
             }
             interfere();
         });

@@ -33,12 +33,35 @@ record FleetOptions(
         /** Nothing that may fail a rollout: instances only stop in an orderly way, are replaced, or abstain. */
         HARMLESS,
         /** The fleet is broken, and releases repair it; see {@link RepairInvariants}. */
-        INCIDENT
+        INCIDENT,
+        /** Pods come and go for as long as a rollout runs; see {@link Deployer}. */
+        DEPLOYMENT,
+        /** The same at compatibility level 5. */
+        DEPLOYMENT_AT_LEVEL_5,
+        /** No process can start with the first release, and each has a new id. */
+        CRASH_LOOP;
+
+        boolean hasPods() {
+            return this == DEPLOYMENT || this == DEPLOYMENT_AT_LEVEL_5 || this == CRASH_LOOP;
+        }
     }
 
     private static final int[] SERVERS = {1, 3, 3, 3, 3, 3, 3, 5};
 
     static FleetOptions draw(SeededRandom chance, boolean restarts, Climate climate) {
+        if (climate.hasPods())
+            return new FleetOptions(
+                    chance.below(4) == 0 ? 3 : 1,
+                    (int) chance.between(1, 4),
+                    2_500_000,
+                    climate == Climate.CRASH_LOOP ? 1 : 2,
+                    500_000,
+                    0,
+                    0,
+                    0,
+                    0,
+                    true,
+                    climate);
         boolean harmless = climate != Climate.HOSTILE;
         int servers = SERVERS[chance.below(SERVERS.length)];
         int instances = chance.below(10) == 0 && !restarts ? (int) chance.between(11, 50) : (int) chance.between(1, 10);
@@ -66,5 +89,9 @@ record FleetOptions(
 
     boolean incident() {
         return climate == Climate.INCIDENT;
+    }
+
+    boolean awaitsFleet() {
+        return climate != Climate.DEPLOYMENT_AT_LEVEL_5;
     }
 }

@@ -38,12 +38,13 @@ public final class FleetSimulation {
     private final Author author;
     private final SimDirectory directory;
 
-    private FleetSimulation(long seed, FleetParts parts, @Nullable Consumer<String> lines) {
+    private FleetSimulation(
+            long seed, FleetOptions.Climate climate, FleetParts parts, @Nullable Consumer<String> lines) {
         this.seed = seed;
         // So that a seed's cluster is not that of the same seed in the other world.
         chance = new SeededRandom(SeededRandom.mix(seed + 0x726f6c6c6f7574L));
         trace = new RunTrace(time, lines);
-        options = FleetOptions.draw(chance.split(), seed % 4 == 0, chooseClimate(seed));
+        options = FleetOptions.draw(chance.split(), seed % 4 == 0, climate);
         if (lines != null) lines.accept("seed " + seed + ": " + options);
         judge = new RolloutChecker(STORE, reach, instances, options);
         Parts watched = new Parts() {
@@ -59,19 +60,22 @@ public final class FleetSimulation {
         centre = new SimCluster(time, trace, chance.split(), watched, options.servers(), reach);
         fleet = new FleetState(time, trace, centre, parts, options, judge, reach);
         SeededRandom tempers = chance.split();
-        for (int i = 0; i < options.instances(); i++) {
+        for (int i = 0; i < options.instances() && !climate.hasPods(); i++) {
             InstanceFault temper = tempers.permille(options.misbehaving())
                     ? InstanceFault.ALL[tempers.below(InstanceFault.ALL.length)]
                     : InstanceFault.HONEST;
             if (options.harmless() && temper != InstanceFault.HONEST) temper = InstanceFault.ABSTAINING;
             instances.add(new Instance(fleet, chance.split(), i, temper));
         }
-        fleet.instances().addAll(instances);
+
         author = new Author(fleet, chance.split());
         directory = new SimDirectory(fleet, chance.split());
     }
 
     private static FleetOptions.Climate chooseClimate(long seed) {
+        if (seed % 20 == 9) return FleetOptions.Climate.DEPLOYMENT;
+        if (seed % 40 == 19) return FleetOptions.Climate.DEPLOYMENT_AT_LEVEL_5;
+        if (seed % 40 == 39) return FleetOptions.Climate.CRASH_LOOP;
         if (seed % 20 == 4) return FleetOptions.Climate.INCIDENT;
         return seed % 5 == 2 ? FleetOptions.Climate.HARMLESS : FleetOptions.Climate.HOSTILE;
     }
@@ -87,7 +91,11 @@ public final class FleetSimulation {
      * @param lines is given each line of the trace as it happens; null for none
      */
     public static SeedResult run(long seed, FleetParts parts, @Nullable Consumer<String> lines) {
-        return new FleetSimulation(seed, parts, lines).run();
+        return new FleetSimulation(seed, chooseClimate(seed), parts, lines).run();
+    }
+
+    static SeedResult run(long seed, FleetOptions.Climate climate) {
+        return new FleetSimulation(seed, climate, FleetParts.real(), null).run();
     }
 
     private SeedResult run() {
@@ -102,6 +110,10 @@ public final class FleetSimulation {
             findNodes();
             directory.start();
             for (Instance each : instances) each.start();
+            if (options.climate().hasPods()) {
+                new DeploymentInvariants(fleet, instances).start();
+                new Deployer(fleet, chance.split(), instances).start();
+            }
             author.start();
             cut(chance.split());
             killCoordinators(chance.split());

@@ -19,7 +19,7 @@ final class FleetState {
     private final FleetOptions options;
     private final RolloutChecker judge;
     private final MarkerCoverage reach;
-    private final List<Instance> instances = new ArrayList<>();
+
     private final TreeMap<Integer, SimRolloutNode> nodes = new TreeMap<>();
 
     private long lastSession;
@@ -68,10 +68,6 @@ final class FleetState {
 
     MarkerCoverage reach() {
         return reach;
-    }
-
-    List<Instance> instances() {
-        return instances;
     }
 
     Map<Integer, SimRolloutNode> nodes() {

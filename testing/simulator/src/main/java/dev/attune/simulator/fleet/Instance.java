@@ -6,6 +6,7 @@ import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.RolloutMarker;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One machine of the fleet: a process that comes and goes, its disk, its connection, and what it does wrong. */
 final class Instance implements Participant.Program {
+    /** The longest time from a pod's first update until it serves. */
+    static final long POD_START_MAX = 800_000;
+
     // Longer than every timeout of a rollout.
     private static final long OUTAGE = 25_000_000;
 
@@ -32,6 +36,12 @@ final class Instance implements Participant.Program {
     private int doomedLife;
     private int stopsSinceReady;
     private long diskBusyUntil;
+    private PodImage image = PodImage.FIRST;
+    private boolean changesId;
+    private boolean deleted;
+    private long startedAt;
+    // The messages that wait for the end of a pod's start; null at any other time.
+    private @Nullable List<InstanceMessage> held;
 
     Instance(FleetState fleet, SeededRandom chance, int number, InstanceFault temper) {
         this.fleet = fleet;
@@ -51,6 +61,19 @@ final class Instance implements Participant.Program {
 
     boolean isUp() {
         return process != null;
+    }
+
+    PodImage image() {
+        return image;
+    }
+
+    boolean isServing() {
+        return startedWith() != null && held == null;
+    }
+
+    /** Returns whether a pod began a start before this time, and will complete it. */
+    boolean isStartingSince(long time) {
+        return held != null && startedAt < time;
     }
 
     boolean isNewProcess() {
@@ -79,8 +102,20 @@ final class Instance implements Participant.Program {
 
     // ---- life
 
+    void startPod(PodImage code, boolean newIds) {
+        image = code;
+        changesId = newIds;
+        start();
+    }
+
+    /** Stops in an orderly way, and for good. */
+    void delete() {
+        deleted = true;
+        stop();
+    }
+
     void start() {
-        if (process != null) return;
+        if (process != null || deleted) return;
         life++;
         process = new Participant(disk, this, fleet.parts().stagesDurably());
         if (!disk.staged().isEmpty()) fleet.reach().mark(RolloutMarker.STAGED_SURVIVED_RESTART);
@@ -88,7 +123,7 @@ final class Instance implements Participant.Program {
     }
 
     void crash() {
-        crashFor(chance.heavyTail(30_000, 3_000_000));
+        crashFor(chance.heavyTail(30_000, isPod() ? 300_000 : 3_000_000));
     }
 
     /** Kills a process that still runs with outdated values, as a failed liveness probe does. It may stay away for long. */
@@ -104,7 +139,8 @@ final class Instance implements Participant.Program {
 
     /** Every other instance of an incident cannot even start until it gets the repair. */
     private boolean failsStart(Map<Coordinate, Long> state) {
-        return number % 2 == 0 && fleet.judge().repairs().lacksRepair(state);
+        return image.failsStart(state)
+                || (number % 2 == 0 && fleet.judge().repairs().lacksRepair(state));
     }
 
     /** A start that waits for a dead database takes a while to fail. It then reports that, and closes its client. */
@@ -113,6 +149,7 @@ final class Instance implements Participant.Program {
         int of = life;
         fleet.time().after(chance.between(100_000, 400_000), () -> {
             if (life != of) return;
+            if (isPod()) fleet.judge().failedToStart(this);
             from.reportStartFailure();
             from.depart();
             crashFor(chance.between(30_000, 100_000));
@@ -122,10 +159,11 @@ final class Instance implements Participant.Program {
     private void crashFor(long span) {
         if (process == null) return;
         process = null;
+        held = null;
         int of = ++life;
         if (session != null) session.close();
         session = null;
-        if (!isRestartable() && chance.below(2) == 0) {
+        if (changesId || (!isRestartable() && chance.below(2) == 0)) {
             incarnation++;
             ref = new InstanceRef("orders", "i" + number + "-" + incarnation);
             fleet.reach().mark(RolloutMarker.CAME_BACK_AS_ANOTHER);
@@ -197,16 +235,23 @@ final class Instance implements Participant.Program {
             if (message instanceof InstanceMessage.Ask ask) own.abstainWhileStarting(ask.directive());
             return;
         }
+        if (held != null) {
+            if (!(message instanceof InstanceMessage.Ask ask && own.abstainWhileStarting(ask.directive())))
+                held.add(message);
+            return;
+        }
         if (message instanceof InstanceMessage.Update update) {
             if (isRestartable() && own.startedWith() == null) {
                 startWith(own, from, update);
                 return;
             }
-            boolean held = !disk.staged().isEmpty();
+            boolean staged = !disk.staged().isEmpty();
             Map<Coordinate, Long> before = own.inForce();
-            if (dies(RolloutMarker.DIED_WHILE_APPLYING, held && !before.equals(update.state()))) return;
+            if (dies(RolloutMarker.DIED_WHILE_APPLYING, staged && !before.equals(update.state()))) return;
             own.update(update);
-            if (returned && held && !before.equals(own.inForce()))
+            if (image == PodImage.QUITTING && !PodImage.isDisputed(before) && PodImage.isDisputed(own.inForce()))
+                quitSoon(from);
+            if (returned && staged && !before.equals(own.inForce()))
                 fleet.reach().mark(RolloutMarker.LATE_COMMIT_LEARNED);
             returned = false;
             return;
@@ -231,8 +276,21 @@ final class Instance implements Participant.Program {
         return temper == InstanceFault.ABSTAINING && misbehaves();
     }
 
+    private void quitSoon(SimSession from) {
+        int of = life;
+        fleet.time().after(chance.between(20_000, 100_000), () -> {
+            if (life != of) return;
+            from.exit();
+            crash();
+        });
+    }
+
+    private boolean isPod() {
+        return fleet.options().climate().hasPods();
+    }
+
     private boolean isRestartable() {
-        return fleet.options().incident() || (fleet.options().restarts() && number % 5 != 4);
+        return isPod() || fleet.options().incident() || (fleet.options().restarts() && number % 5 != 4);
     }
 
     /** Returns the releases that the running process has started with; null if that does not matter. */
@@ -264,9 +322,14 @@ final class Instance implements Participant.Program {
         own.startWith(update);
         fleet.judge().repairs().started(update.state());
         int of = life;
-        fleet.time().after(chance.between(10_000, 150_000), () -> {
+        List<InstanceMessage> waiting = new ArrayList<>();
+        if (isPod()) held = waiting;
+        startedAt = fleet.time().now();
+        fleet.time().after(chance.between(10_000, isPod() ? POD_START_MAX : 150_000), () -> {
             if (life != of) return;
             stopsSinceReady = 0;
+            held = null;
+            waiting.forEach(each -> received(from, each));
             own.ready();
         });
     }
@@ -366,6 +429,7 @@ final class Instance implements Participant.Program {
     @Override
     public boolean vetoes(Coordinate file, long release) {
         return fleet.judge().outcomes().isInvalid(file, release)
+                || image.rejects(Map.of(file, release))
                 || (temper == InstanceFault.VETOING && drawn(file, release));
     }
 

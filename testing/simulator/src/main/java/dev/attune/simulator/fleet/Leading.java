@@ -19,7 +19,6 @@ import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.RolloutMarker;
 import dev.attune.store.CommandResult;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,11 +121,11 @@ final class Leading {
         long clock = fleet.centre().clockMillis(node.number());
         Presence presence = known.presence;
         long elapsed = presence.elapsedMillis(clock, record.step());
-        Map<InstanceRef, Long> restarting = presence.restartMillis(clock, rollout);
-        SortedSet<InstanceRef> concerned = Collections.emptySortedSet();
-        if (record.phase() == Phase.PENDING) concerned = known.targets.orElse(concerned);
-        else if (known.unseen != null) concerned = known.unseen.findNewcomers(rollout, known.polledRevision);
+        CoordinatorInput.Timers timers = presence.measure(clock, rollout);
+        if (known.unseen != null) known.census.recordVoters(rollout, known.unseen, known.polledRevision);
         known.unseen = null;
+        SortedSet<InstanceRef> concerned =
+                record.phase() == Phase.PENDING ? known.targets.orElseThrow() : known.census.listNewcomers(rollout);
         return new CoordinatorInput(
                 concerned,
                 presence.absentMillis(clock),
@@ -135,9 +134,9 @@ final class Leading {
                 node.board().stands(record),
                 node.rollouts().waits(record),
                 node.rollouts().verdict(new RolloutId(record.environment(), record.number())),
-                restarting,
-                presence.votedMillis(clock, rollout),
-                ClusterRules.NEWEST);
+                timers,
+                known.census.findAtSwitch(rollout),
+                new ClusterRules(true, true, true, fleet.options().awaitsFleet()));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +74,11 @@ final class Participant {
         return startedWith;
     }
 
-    void abstainWhileStarting(Directive directive) {
-        core.abstainWhileStarting(directive).ifPresent(program::say);
+    /** Returns false if the directive must wait for the end of the start. */
+    boolean abstainWhileStarting(Directive directive) {
+        Optional<Answer> abstention = core.abstainWhileStarting(directive);
+        abstention.ifPresent(program::say);
+        return abstention.isPresent();
     }
 
     void ready() {

@@ -10,6 +10,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetCause;
 import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.judge.Invariant;
 import dev.attune.simulator.reach.MarkerCoverage;
@@ -88,7 +89,7 @@ final class RepairInvariants {
     /** Checks a committed change of a target. In an incident, a process shuts down only for its restart or after a failed start. */
     void checkTarget(RolloutRecord record, InstanceRef instance, InstanceProgress former, InstanceProgress next) {
         if (!incident || !PhaseDirectives.inCohort(record, instance, former)) return;
-        if (next.dropped() && !former.restarted() && next.reason().startsWith("it shut down"))
+        if (next.dropped() && !former.restarted() && next.cause() == TargetCause.LEFT)
             throw new BrokenInvariant(Invariant.REPAIR_STAYS, instance + " is dropped for a start without the release");
         if (next.state() == InstanceState.APPLIED && next.starts() > 0 && !next.restarted())
             throw new BrokenInvariant(Invariant.SOMEBODY_RAN_IT, instance + " passes without the checks of a restart");

@@ -6,6 +6,7 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
 import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.judge.Invariant;
@@ -46,7 +47,8 @@ final class RestartInvariants {
         turns.add(record.number() + " " + instance);
         if (record.phase().isUndo()) reach.mark(RolloutMarker.RESTARTED_IN_ROLLBACK);
         // A canary that starts on its own takes no running instance down.
-        if (record.phase() == Phase.STAGE && target.progress().starts() > 0) return;
+        if ((record.phase() == Phase.STAGE || record.cause() == StepCause.CRASH_LOOP)
+                && target.progress().starts() > 0) return;
         require(before == InstanceState.RESTART_PENDING, instance + " restarts although it was " + before);
         long restarting = targets(record.number()).values().stream()
                 .filter(each -> each.progress().state() == InstanceState.RESTARTING)

@@ -58,6 +58,7 @@ final class RolloutChecker {
     private final Set<Instance> diskLost = new HashSet<>();
     private final Map<Long, Integer> lastMover = new HashMap<>();
     private Consumer<RolloutRecord> moves = record -> {};
+    private Consumer<InstanceRef> turns = instance -> {};
     private long index;
 
     private record Said(InstanceRef instance, long rollout, long step, Answer.Kind kind) {}
@@ -67,7 +68,7 @@ final class RolloutChecker {
         this.fleet = fleet;
         restarts = new RestartInvariants(board, reach, fleet);
         ends = new RolloutInvariants(board, reach, fleet, diskLost);
-        outcomes = new OutcomeInvariants(board, reach, world.harmless() && !world.incident());
+        outcomes = new OutcomeInvariants(board, reach, world.climate() == FleetOptions.Climate.HARMLESS);
         repairs = new RepairInvariants(board, reach, world.incident());
         store = Store.open(new InMemoryRevisionStore(), options);
         hub = new WatchHub(store);
@@ -93,6 +94,11 @@ final class RolloutChecker {
     /** Is told of each committed move of a record. */
     void onMove(Consumer<RolloutRecord> listener) {
         moves = moves.andThen(listener);
+    }
+
+    /** Sets the listener for the instances that are told to restart. */
+    void onTurn(Consumer<InstanceRef> listener) {
+        turns = listener;
     }
 
     // ---- the log
@@ -230,6 +236,8 @@ final class RolloutChecker {
                     case REVERTED -> Answer.Kind.REVERTED;
                 };
         restarts.checkTarget(record, instance, former, target);
+        if (target.progress().state() == InstanceState.RESTARTING
+                && target.progress().starts() == 0) turns.accept(instance);
         if (former != null) repairs.checkTarget(record, instance, former.progress(), target.progress());
         if (claimed == null) {
             if (target.progress().state() == InstanceState.LOST) reach.mark(RolloutMarker.COUNTED_LOST);
@@ -347,7 +355,7 @@ final class RolloutChecker {
         for (Board.Entry each : board.running()) return "rollout not ended: " + each.record();
         for (Instance instance : fleet) {
             Map<Coordinate, Long> wanted = board.state(instance.ref());
-            if (instance.inForce().equals(wanted)) continue;
+            if (instance.inForce().equals(wanted) || instance.image().failsStart(wanted)) continue;
             if (wanted.entrySet().stream().anyMatch(each -> instance.refuses(each.getKey(), each.getValue()))) continue;
             return instance.ref() + " has " + instance.inForce() + " (expected: " + wanted + ")";
         }

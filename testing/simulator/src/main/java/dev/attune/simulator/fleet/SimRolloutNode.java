@@ -99,7 +99,9 @@ final class SimRolloutNode {
     }
 
     private void poll() {
-        fleet.time().after(chance.between(4_000, 12_000), () -> {
+        // Rollouts over pods take seconds, so their ticks can be further apart.
+        int pace = fleet.options().climate().hasPods() ? 4 : 1;
+        fleet.time().after(pace * chance.between(4_000, 12_000), () -> {
             if (life != null && !isAlive()) die();
             if (life == null && fleet.centre().life(number) != null) start();
             if (isAlive() && !fleet.centre().isPaused(number)) {
@@ -125,6 +127,7 @@ final class SimRolloutNode {
         rollouts = new ActiveRollouts();
         agent = new Agent(rollouts);
         agent.setCountsStarts(true);
+        agent.setAwaitsFleet(fleet.options().awaitsFleet());
         board = new Board();
         CommandResult read = fleet.centre().read(number, Operation.Range.of(EVERYTHING));
         revision = read.revision();
@@ -258,12 +261,9 @@ final class SimRolloutNode {
     void departed(SimSession session) {
         if (sessions.remove(session.id()) == null) return;
         agent.unsubscribed(session.id());
-        if (session.hasFailedToStart())
+        if (session.departure() == Departure.FAILED_START || fleet.parts().noticesStops())
             agent.departed(
-                    "prod", session.ref(), Departure.FAILED_START, fleet.time().now() / 1_000);
-        else if (fleet.parts().noticesStops())
-            agent.departed(
-                    "prod", session.ref(), Departure.STOPPED, fleet.time().now() / 1_000);
+                    "prod", session.ref(), session.departure(), fleet.time().now() / 1_000);
         advance();
     }
 

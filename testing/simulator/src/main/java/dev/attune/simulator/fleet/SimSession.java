@@ -3,6 +3,7 @@ package dev.attune.simulator.fleet;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.rules.Departure;
 import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.time.EventHeap;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class SimSession {
     private long lastDown;
     private long lastUp;
     private boolean closed;
-    private boolean failedToStart;
+    private Departure departure = Departure.STOPPED;
     private @Nullable Map<Coordinate, Long> lastSent;
 
     SimSession(EventHeap time, SeededRandom chance, long id, SimRolloutNode node, Instance instance) {
@@ -50,8 +51,8 @@ final class SimSession {
         return node;
     }
 
-    boolean hasFailedToStart() {
-        return failedToStart;
+    Departure departure() {
+        return departure;
     }
 
     boolean isClosed() {
@@ -80,7 +81,7 @@ final class SimSession {
 
     /** Reports a failed start. The process waits for the response, so the report arrives although the session ends. */
     void reportStartFailure() {
-        failedToStart = true;
+        departure = Departure.FAILED_START;
         time.after(latency, () -> node.receive(() -> node.startFailed(this)));
     }
 
@@ -88,6 +89,12 @@ final class SimSession {
     void depart() {
         closed = true;
         time.after(latency, () -> node.receive(() -> node.departed(this)));
+    }
+
+    /** Ends the session of a process that exits without a signal. */
+    void exit() {
+        departure = Departure.ENDED_ITSELF;
+        depart();
     }
 
     /** Ends it: what is under way is lost, and each side notices in its own time. */

@@ -62,6 +62,12 @@ public enum Invariant {
     SOMEBODY_RAN_IT,
     /** A rollout left out an instance that was connected to a node with a lease (R11). */
     EVERY_INSTANCE_ASKED,
+    /** A rollout reported success although a connected instance neither runs its release nor is named (R11). */
+    NOBODY_LEFT_BEHIND,
+    /** A restart stopped the last instance that served, while another one was starting (R12). */
+    SOMEBODY_SERVES,
+    /** A repair did not reach a fleet in a crash loop (R12). */
+    REPAIR_ARRIVES,
     /** A target has no terminal state at the end, or a second one (R9). */
     TOTALS_ADD_UP,
     /** Instances do not have what is current, though nothing keeps them from it (R4). */

@@ -42,7 +42,12 @@ final class SuccessRules {
             writes.counts().count(write.mode() == Mode.ROLLOUT ? Excuse.RESTART_IN_ROLLOUT : Excuse.EARLIER_SDK);
         for (String application : writes.file().readers()) {
             List<String> instances = evidence.listInstances(application);
-            if (!Collections.disjoint(instances, counted)) continue;
+            if (!Collections.disjoint(instances, counted)) {
+                if (write.mode() == Mode.ROLLOUT
+                        && Collections.disjoint(instances, applied)
+                        && Collections.disjoint(instances, conditions.earlierSdks())) checkDeaths(write, instances);
+                continue;
+            }
             if (write.response().unchecked().contains(application)) checkDeaths(write, instances);
             else checkUnconfirmed(write, instances);
         }
@@ -58,7 +63,7 @@ final class SuccessRules {
                         || conditions.hasNodeFault(write));
     }
 
-    /** A warning is not enough for an application whose voter has died of the value. */
+    /** Neither a warning nor the start of a successor is enough for an application whose voter has died of the value. */
     private void checkDeaths(RecordedWrite write, List<String> instances) {
 
         Set<String> dead = evidence.find(write, Kind.DIED);

@@ -61,6 +61,11 @@ public enum RolloutMarker {
     RESTARTED_IN_ROLLBACK("a rollback restarted an instance"),
     REPAIRED_DESPITE_LOSSES("a repair committed although broken instances died or hung"),
     CRASH_LOOP_ROLLED_BACK("a release that got each start killed was rolled back"),
+    NEWCOMER_RESTARTED("a rollout restarted an instance that had joined it"),
+    NEWCOMER_REJECTED("an instance of another version joined a rollout, and rejected its release"),
+    COMMITTED_BESIDE_BROKEN_IMAGE("a rollout committed while a new instance could not start"),
+    CRASH_LOOP_REPAIRED("a repair reached a fleet that had new ids at each start"),
+    PAUSED_FOR_ENDING_CANARIES("a rollout paused because its canaries ended without a signal"),
     RESTART_TIMED_OUT("a restarted instance did not come back in time"),
     UNEXPECTED_RESTART_NOTICED("a new process of a canary failed its stage"),
     COORDINATOR_DIED_DURING_RESTART("the leader died while an instance was restarting");

@@ -56,11 +56,7 @@ final class SimLeader {
         FleetCensus.Poll poll = poll(SharedLog.findFile(record.plan()));
         Optional<SortedSet<InstanceRef>> concerned = record.phase() == Phase.PENDING
                 ? poll.forStrategy(record.plan().strategy()).findTargets()
-                : Optional.of(
-                        rollout.needsNewcomers()
-                                ? poll.findNewcomers(
-                                        rollout, world.log.rollouts().revision())
-                                : new TreeSet<>());
+                : Optional.of(poll.findNewcomers(rollout, world.log.rollouts().revision()));
         if (concerned.isEmpty()) return;
         Presence presence = presences.computeIfAbsent(record.number(), none -> new Presence());
         presence.observe(now, rollout.targets().keySet(), census.update(poll(SimFile.SHARED)));

@@ -149,9 +149,9 @@ enum FleetMutant {
                                     around.files(),
                                     around.waits(),
                                     around.verdict(),
-                                    around.restartMillis(),
-                                    around.votedMillis(),
-                                    new ClusterRules(true, false, true)));
+                                    around.timers(),
+                                    around.atSwitch(),
+                                    new ClusterRules(true, false, true, true)));
                 }
             },
             Invariant.INVALID_IS_REFUSED),

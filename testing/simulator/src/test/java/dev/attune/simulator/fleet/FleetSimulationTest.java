@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("R1–R7, R9: rollouts over a fleet and a cluster under every fault keep their promises")
 @Tag("full")
@@ -56,5 +58,18 @@ final class FleetSimulationTest {
             assertThat(second.traceHash()).as("trace of seed %d", seed).isEqualTo(first.traceHash());
             assertThat(second.figures().events()).isEqualTo(first.figures().events());
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEPLOYMENT", "DEPLOYMENT_AT_LEVEL_5", "CRASH_LOOP"})
+    void podsThatComeAndGo_allGetTheRelease(FleetOptions.Climate climate) throws InterruptedException {
+        SeedSummary summary = new SeedSummary();
+
+        new SeedRunner(seed -> FleetSimulation.run(seed, climate), 2, 3)
+                .run(Long.getLong("attune.seed", 1), Long.getLong("attune.seeds", QUICK_SEEDS), summary);
+
+        assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
+                .isEmpty();
+        assertThat(summary.answered()).as("rollouts that ended").isPositive().isEqualTo(summary.calls());
     }
 }

@@ -61,6 +61,24 @@ final class OutcomeCheckerTest {
     }
 
     @Test
+    void rolloutThatOnlyAStartConfirms_isReportedIfItsValueKilledThePredecessor() {
+        writes.add(new RecordedWrite(
+                "new",
+                Mode.ROLLOUT,
+                "file",
+                Map.of("a", "new"),
+                100,
+                200,
+                new WriteResponse(Outcome.RELEASED, 2, 1, 1, Set.of(), "", "")));
+        list("new", NEW, true);
+        did(ONE, Kind.LOADED);
+        expectExcuse(Excuse.RESTART_IN_ROLLOUT);
+
+        did(ONE, Kind.DIED);
+        expect(Violation.Kind.UNCONFIRMED_SUCCESS);
+    }
+
+    @Test
     void successBeforeItsConfirmation_isReported() {
         succeed(1, 1);
         events.add(new InstanceEvent(201, ONE, Kind.APPLIED, "new"));

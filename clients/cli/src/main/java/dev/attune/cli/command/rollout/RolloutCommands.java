@@ -139,7 +139,7 @@ public final class RolloutCommands {
             for (var each : instances.instances())
                 table.row(
                         each.application() + "/" + each.id(),
-                        words.state(each.state()),
+                        words == ApiWords.READABLE && each.left() != null ? "left" : words.state(each.state()),
                         TimeFormatter.show(each.time()),
                         each.reason() + each.notInEffect());
             for (var each : orEmpty(instances.notAsked()))

@@ -18,6 +18,7 @@ import dev.attune.cli.output.Terminal;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -131,7 +132,7 @@ final class RolloutView {
             if (progress.stage() > 0 && !completing) text.append(" at stage ").append(progress.stage());
             if (progress.paused()) text.append(", paused");
             var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
-            states(rollout).forEach((state, count) -> counts.add(count + " " + words.state(state)));
+            countForPeople(rollout).forEach((state, count) -> counts.add(count + " " + words.state(state)));
             text.append(counts);
         }
         String reason = progress.reason();
@@ -220,7 +221,7 @@ final class RolloutView {
                 + ApiWords.READABLE.phase(rollout.info())
                 + (progress.paused() ? " (paused)" : ""));
         int targets = Math.max(1, rollout.info().targets());
-        for (Map.Entry<String, Integer> each : states(rollout).entrySet()) {
+        for (Map.Entry<String, Integer> each : countForPeople(rollout).entrySet()) {
             int count = each.getValue();
             int full = (int) Math.round((double) BAR * count / targets);
             shown.add(String.format(
@@ -246,6 +247,16 @@ final class RolloutView {
         drawn = Math.max(drawn, shown.size());
         terminal.err().print(out);
         terminal.err().flush();
+    }
+
+    /** The API counts the instances that have left among the lost ones. */
+    private static Map<String, Integer> countForPeople(RolloutResponse rollout) {
+        Map<String, Integer> counts = new LinkedHashMap<>(states(rollout));
+        int left = requireNonNullElse(rollout.left(), 0);
+        counts.merge("LOST", -left, Integer::sum);
+        counts.put("LEFT", left);
+        counts.values().removeIf(count -> count == 0);
+        return counts;
     }
 
     private static Map<String, Integer> states(RolloutResponse rollout) {

@@ -63,6 +63,8 @@ public enum ApiWords {
 
     /** Returns the API's name for the word of an instance's state, or for that name in any letter case. */
     public static String parseInstanceState(String word) {
+        // The API has one state for the instances that are lost and those that have left.
+        if (word.equalsIgnoreCase("left")) return "LOST";
         return STATES.entrySet().stream()
                 .filter(each -> each.getValue().equalsIgnoreCase(word))
                 .map(Map.Entry::getKey)

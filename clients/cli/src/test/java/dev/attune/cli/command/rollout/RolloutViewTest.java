@@ -51,6 +51,17 @@ final class RolloutViewTest {
     }
 
     @Test
+    void gracefulShutdowns_areLeftForPeople_andLostForScripts() {
+        var rollout =
+                CliJson.object().put("number", 7).put("phase", "COMMITTED").put("left", 2);
+        rollout.putObject("states").put("APPLIED", 2).put("LOST", 3);
+        var response = CliJson.read(rollout, RolloutResponse.class);
+
+        assertThat(RolloutView.line(response, ApiWords.READABLE)).endsWith("(2 applied, 1 lost, 2 left)");
+        assertThat(RolloutView.line(response, ApiWords.VERBATIM)).endsWith("APPLIED=2 LOST=3");
+    }
+
+    @Test
     void checks_nameEachVerdictOnce() {
         String rollout =
                 """

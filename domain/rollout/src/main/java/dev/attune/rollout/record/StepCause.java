@@ -1,0 +1,31 @@
+package dev.attune.rollout.record;
+
+import java.util.stream.Stream;
+
+/** Why a rollout is at its present step. Wire-stable, and stored like a {@link TargetCause}. */
+public enum StepCause {
+    /** An operator has paused the rollout, and not the server. */
+    PAUSED_BY_COMMAND("paused by "),
+    /** The files were switched without a canary, because the fleet is in a crash loop. */
+    CRASH_LOOP("no instance was running, so the next processes to start tested the release"),
+    /** No decision depends on the reason. */
+    OTHER("");
+
+    private final String stored;
+
+    StepCause(String stored) {
+        this.stored = stored;
+    }
+
+    /** Returns the reason to store for this cause. A detail may be appended. */
+    public String encode() {
+        return stored;
+    }
+
+    static StepCause decode(String reason) {
+        return Stream.of(values())
+                .filter(each -> reason.startsWith(each.stored))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -4,9 +4,8 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,7 +65,7 @@ final class CountedValues {
         slots = items.stream()
                 .collect(Collectors.groupingBy(each -> each.value.slot, LinkedHashMap::new, Collectors.toList()));
         units = items.stream().collect(Collectors.groupingBy(Item::unit, LinkedHashMap::new, Collectors.toList()));
-        counts = items.stream().collect(Collectors.groupingBy(Item::value, Collectors.counting()));
+        counts = items.stream().collect(Collectors.groupingBy(Item::value, LinkedHashMap::new, Collectors.counting()));
     }
 
     /** Reads the keys of all profiles, named as in {@link ProfileKeys}. Null is an absent file. */
@@ -143,7 +142,7 @@ final class CountedValues {
 
     /** Returns the words of a slot that occur less often in another content. */
     Set<String> findSurplusWords(String slot, CountedValues other) {
-        Map<String, Integer> surplus = new HashMap<>();
+        Map<String, Integer> surplus = new LinkedHashMap<>();
         inSlot(slot).stream().flatMap(CountedValues::splitWords).forEach(word -> surplus.merge(word, 1, Integer::sum));
         other.inSlot(slot).stream()
                 .flatMap(CountedValues::splitWords)
@@ -162,7 +161,7 @@ final class CountedValues {
      */
     CountedValues withoutBoilerplate(CountedValues other) {
         List<Item> kept = new ArrayList<>();
-        Map<Value, Long> left = new HashMap<>(counts);
+        Map<Value, Long> left = new LinkedHashMap<>(counts);
         Item head = null;
         for (int i = 0; i < items.size(); i++) {
             Item item = items.get(i);
@@ -182,7 +181,7 @@ final class CountedValues {
     /** Returns the values in whose place another content has a new one: in the same slot, and after the same value. */
     Set<Value> findReplacedIn(CountedValues other) {
         Map<Value, Integer> theirs = other.findPositions();
-        Set<Value> replaced = new HashSet<>();
+        Set<Value> replaced = new LinkedHashSet<>();
         findPositions().forEach((previous, position) -> {
             Integer there = theirs.get(previous);
             if (there == null || there + 1 == other.items.size() || position + 1 == items.size()) return;
@@ -195,7 +194,7 @@ final class CountedValues {
 
     /** Returns the position of each value that occurs once. A plain key goes by its name alone. */
     Map<Value, Integer> findPositions() {
-        Map<Value, Integer> positions = new HashMap<>();
+        Map<Value, Integer> positions = new LinkedHashMap<>();
         for (int i = 0; i < items.size(); i++)
             if (count(items.get(i).value) == 1) positions.put(identify(items.get(i)), i);
         return positions;

@@ -10,7 +10,6 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -153,7 +152,7 @@ public final class StoppedEdit {
         private final CountedValues now;
         private final CountedValues wanted;
         private final Set<Value> replaced;
-        private final Set<String> unitsWithParts = new HashSet<>();
+        private final Set<String> unitsWithParts = new LinkedHashSet<>();
         private final Set<Repeat> repeats = new LinkedHashSet<>();
 
         Comparison(Function<@Nullable Document, CountedValues> reader, @Nullable Document current, Document next) {
@@ -176,7 +175,8 @@ public final class StoppedEdit {
                     .forEach(slot -> compareSlot(slot, from, to));
             // Plain keys are often moved in passing, so their order counts only if it is the whole edit.
             compareOrder(unitsWithParts.isEmpty());
-            Set<String> found = repeats.stream().map(each -> each.name("")).collect(Collectors.toSet());
+            Set<String> found =
+                    repeats.stream().map(each -> each.name("")).collect(Collectors.toCollection(LinkedHashSet::new));
             for (String unit : bad.units()) {
                 if (found.contains(unit) || !isEdited(unit)) continue;
                 List<String> result = wanted.spell(unit);
@@ -205,7 +205,7 @@ public final class StoppedEdit {
             Set<Value> values = removed.stream()
                     .map(Item::value)
                     .filter(each -> !replaced.contains(each))
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
             // Somebody may have replaced the restored value since.
             boolean changedSince =
                     values.stream().anyMatch(each -> Math.max(now.count(each), wanted.count(each)) < good.count(each));
@@ -250,7 +250,7 @@ public final class StoppedEdit {
         /** @param places in the order that the edit gave them */
         private void findSwaps(List<Place> places) {
             List<Place> movedByBoth = new ArrayList<>(retainMoved(places, Place::good));
-            movedByBoth.retainAll(new HashSet<>(retainMoved(
+            movedByBoth.retainAll(new LinkedHashSet<>(retainMoved(
                     places.stream()
                             .sorted(Comparator.comparingInt(Place::wanted))
                             .toList(),

@@ -92,6 +92,7 @@ spec:
               install -m 600 /secrets/token/token /tmp/
               [ ! -e /secrets/token/secret-keys ] || install -m 600 /secrets/token/secret-keys /data/
               [ ! -e /data/secret-keys ] || chmod 600 /data/secret-keys
+              [ -z "$FOUNDED" ] || FOUNDERS=
               case ,$FOUNDERS in
                 *,"$ATTUNE_SERVER_ID"=*) export ATTUNE_SERVER_PEERS="$FOUNDERS" ;;
                 *)
@@ -119,6 +120,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             # The founders create the cluster. Any other pod joins it.
             - {name: FOUNDERS, value: "attune-0=attune-0.attune-nodes:7421,attune-1=attune-1.attune-nodes:7421,attune-2=attune-2.attune-nodes:7421"}
+            - name: FOUNDED
+              valueFrom: {configMapKeyRef: {name: attune-founded, key: founded, optional: true}}
             - {name: CLUSTER, value: attune}
             - {name: ROLE, value: --voter}
             - {name: PEER_ADDRESS, value: "$(ATTUNE_SERVER_ID).attune-nodes:7421"}

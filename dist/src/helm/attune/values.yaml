@@ -1,6 +1,7 @@
 # No image is published. Build deploy/container/Containerfile, and push or load the result.
 image:
   repository: attune
+  # Quote a tag such as "1.10", which YAML would read as 1.1.
   tag: latest
   # Such as sha256:…; takes precedence over the tag.
   digest: ""
@@ -101,6 +102,8 @@ resources:
 
 # `required` leaves a pod pending rather than put two nodes on one host.
 antiAffinity: preferred
+# The affinity of the nodes' pods. A podAntiAffinity here replaces `antiAffinity`.
+affinity: {}
 nodeSelector: {}
 tolerations: []
 # The label selector is added. One node in each zone: [{topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]
@@ -125,3 +128,5 @@ options: {}
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
+# Further objects, such as a route. They get the namespace and the labels, and their strings are Helm templates.
+extraObjects: []

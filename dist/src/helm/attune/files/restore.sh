@@ -1,6 +1,6 @@
 # The upload gets its name when it is complete. After a failure, the container restarts and waits for another one.
 trap 'exit 1' TERM
-[ ! -e /data/identity.properties ] || exit 0
+[ ! -e /data/identity.properties ] && [ -z "$FOUNDED" ] || exit 0
 echo "Waiting for a backup in /tmp/restore.snapshot"
 until [ -e /tmp/restore.snapshot ]; do sleep 1; done
 mv /tmp/restore.snapshot /tmp/restoring.snapshot

@@ -2,6 +2,7 @@
 install -m 600 /secrets/token/token /tmp/
 [ ! -e /secrets/token/secret-keys ] || install -m 600 /secrets/token/secret-keys /data/
 [ ! -e /data/secret-keys ] || chmod 600 /data/secret-keys
+[ -z "$FOUNDED" ] || FOUNDERS=
 case ,$FOUNDERS in
   *,"$ATTUNE_SERVER_ID"=*) export ATTUNE_SERVER_PEERS="$FOUNDERS" ;;
   *)

@@ -4,6 +4,18 @@
 {{ contains "attune" .Release.Name | ternary .Release.Name (print .Release.Name "-attune") | trunc 40 | trimSuffix "-" }}
 {{- end }}
 
+{{/* helm template says "default" if it was given no namespace. Its output must then fit any kubectl apply --namespace. */}}
+{{- define "attune.namespace" -}}
+{{- if ne .Release.Namespace "default" }}
+  namespace: {{ quote .Release.Namespace }}
+{{- end }}
+{{- end }}
+
+{{/* Helm reads an unquoted 20270102 as a float, and would print it with an exponent. */}}
+{{- define "attune.imageTag" -}}
+{{ kindIs "float64" .Values.image.tag | ternary (toJson .Values.image.tag) .Values.image.tag }}
+{{- end }}
+
 {{- define "attune.tokenSecret" -}}
 {{ .Values.existingSecret | default (print (include "attune.name" .) "-token") }}
 {{- end }}
@@ -50,6 +62,15 @@
 {{- $hasRun := or (dig "status" "readyReplicas" 0 $live) (dig "metadata" "annotations" "attune.dev/existing-cluster" "" $live) }}
 {{- if not (or .Values.existingCluster $hasRun) }}
 {{- range $n := until (int .Values.voters) }}{{ if $n }},{{ end }}{{ $name }}-{{ $n }}={{ $name }}-{{ $n }}.{{ $name }}-nodes:7421{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* Takes the root context and the founders. FOUNDED overrules them; see founded.yaml. */}}
+{{- define "attune.founderVariables" -}}
+- {name: FOUNDERS, value: {{ index . 1 | quote }}}
+{{- if index . 1 }}
+- name: FOUNDED
+  valueFrom: {configMapKeyRef: {name: {{ include "attune.name" (index . 0) }}-founded, key: founded, optional: true}}
 {{- end }}
 {{- end }}
 
@@ -102,7 +123,7 @@ volumes:
 {{/* Takes the root context and the name of a script in files/. */}}
 {{- define "attune.container" -}}
 {{- $root := index . 0 -}}
-image: "{{ $root.Values.image.repository }}{{ with $root.Values.image.digest }}@{{ . }}{{ else }}:{{ $root.Values.image.tag }}{{ end }}"
+image: "{{ $root.Values.image.repository }}{{ with $root.Values.image.digest }}@{{ . }}{{ else }}:{{ include "attune.imageTag" $root }}{{ end }}"
 imagePullPolicy: {{ $root.Values.image.pullPolicy }}
 command:
   - sh

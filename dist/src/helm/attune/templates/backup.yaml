@@ -6,6 +6,7 @@ apiVersion: batch/v1
 kind: CronJob
 metadata:
   name: {{ $name }}-backup
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list . $identity) }}
 spec:
   schedule: {{ $offsite.schedule | default "17 * * * *" | quote }}

@@ -6,6 +6,7 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: {{ include "attune.name" . }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list .) }}
   annotations: {{ merge (dict) .Values.ingress.annotations $nginx | toJson }}
 spec:

@@ -5,6 +5,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ $name }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list . .Values.metrics.labels) }}
 spec:
   selector:
@@ -32,6 +33,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list $ $.Values.metrics.labels) }}
 spec:
   {{- nindent 2 . }}

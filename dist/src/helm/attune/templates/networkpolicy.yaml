@@ -5,6 +5,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ $name }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list .) }}
 spec:
   podSelector:

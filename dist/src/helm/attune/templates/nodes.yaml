@@ -17,6 +17,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}
+  {{- include "attune.namespace" $ }}
   labels: {{ $labels }}
   {{- with $service.annotations }}
   annotations: {{ toJson . }}
@@ -35,6 +36,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-nodes
+  {{- include "attune.namespace" $ }}
   labels: {{ $labels }}
 spec:
   clusterIP: None
@@ -48,6 +50,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ $name }}
+  {{- include "attune.namespace" $ }}
   labels: {{ $labels }}
 spec:
   maxUnavailable: 1
@@ -58,6 +61,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
+  {{- include "attune.namespace" $ }}
   labels: {{ $labels }}
   {{- if not $founders }}
   annotations: {attune.dev/existing-cluster: "true"}
@@ -89,6 +93,10 @@ spec:
         {{- end }}
       {{- end }}
       affinity:
+        {{- range $kind, $terms := $.Values.affinity }}
+        {{ $kind }}: {{ toJson $terms }}
+        {{- end }}
+        {{- if not (hasKey ($.Values.affinity | default dict) "podAntiAffinity") }}
         podAntiAffinity:
           {{- if eq $.Values.antiAffinity "required" }}
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -103,6 +111,7 @@ spec:
                 labelSelector:
                   matchLabels: {app: {{ $name }}}
           {{- end }}
+        {{- end }}
       {{- if and $founders $.Values.restore }}
       initContainers:
         - name: restore
@@ -110,7 +119,7 @@ spec:
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            - {name: FOUNDERS, value: {{ quote $founders }}}
+            {{- include "attune.founderVariables" (list $ $founders) | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /data}
             {{- if $backups }}
@@ -128,7 +137,7 @@ spec:
             - name: ATTUNE_SERVER_ID
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             # The founders create the cluster. Any other pod joins it.
-            - {name: FOUNDERS, value: {{ quote $founders }}}
+            {{- include "attune.founderVariables" (list $ $founders) | nindent 12 }}
             - {name: CLUSTER, value: {{ $cluster }}}
             - {name: ROLE, value: --{{ $role }}}
             - {name: PEER_ADDRESS, value: "$(ATTUNE_SERVER_ID).{{ $name }}-nodes:7421"}

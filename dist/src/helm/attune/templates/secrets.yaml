@@ -10,6 +10,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "attune.tokenSecret" . }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list .) }}
   annotations: {helm.sh/resource-policy: keep}
 immutable: true
@@ -29,6 +30,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $name }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list .) }}
 spec:
   secretName: {{ include "attune.tlsSecret" . }}
@@ -49,6 +51,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "attune.tlsSecret" . }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list .) }}
   annotations: {helm.sh/resource-policy: keep}
 type: kubernetes.io/tls
@@ -61,6 +64,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-ca
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list .) }}
 immutable: true
 data:

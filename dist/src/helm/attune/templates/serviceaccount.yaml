@@ -4,6 +4,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ include "attune.serviceAccount" . | quote }}
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list .) }}
   annotations: {{ $account.annotations | default dict | toJson }}
 {{- end }}

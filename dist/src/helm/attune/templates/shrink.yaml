@@ -7,6 +7,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ $name }}-shrink
+  {{- include "attune.namespace" $ }}
   labels: {{ include "attune.labels" (list . $identity) }}
   annotations:
     helm.sh/hook: pre-upgrade

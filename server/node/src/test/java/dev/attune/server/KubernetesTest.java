@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Renders the Helm chart. {@code dist/check/chart} runs it on Kubernetes. */
@@ -23,7 +26,7 @@ final class KubernetesTest {
     private static final String SEPARATOR = "---\n";
 
     private static String render(String values) throws IOException, InterruptedException {
-        return ProcessLauncher.of("helm", "template", "attune", CHART, "--set", values)
+        return ProcessLauncher.of("helm", "template", "attune", CHART, "--namespace", "default", "--set", values)
                 .runOrFail();
     }
 
@@ -94,12 +97,55 @@ final class KubernetesTest {
         assertThat(render("podLabels.app=other")).doesNotContain("\"app\":\"other\"", "app: other");
     }
 
+    private static String renderFile(Path folder, String values) throws IOException, InterruptedException {
+        Path file = Files.writeString(folder.resolve("values.yaml"), values);
+        return ProcessLauncher.of("helm", "template", "attune", CHART, "--namespace", "config", "-f", file.toString())
+                .runOrFail();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"20270102", "20270102.3", "1.2", "'1.10'"})
+    void numericTag_isRenderedAsWritten(String tag, @TempDir Path folder) throws Exception {
+        assertThat(renderFile(folder, "image: {tag: " + tag + "}")).contains("\"attune:" + tag.replace("'", "") + '"');
+    }
+
+    @Test
+    void everyObject_hasTheNamespace_alsoThoseOfTheManual(@TempDir Path folder) throws Exception {
+        String gateway = Files.readString(Path.of("../../docs/operate/kubernetes.md"))
+                .replaceFirst("(?s).*gateway-values.yaml\n(.*?)```.*", "$1");
+
+        String rendered = renderFile(
+                folder,
+                gateway
+                        + """
+                        workloadIdentity: true
+                        ingress: {host: a}
+                        networkPolicy: {enabled: true}
+                        metrics: {tokenSecret: a, rules: "groups: []"}
+                        offsiteBackups: {upload: {image: a}}
+                        """);
+
+        assertThat(rendered).contains("kind: HTTPRoute", "hostname: attune.config.svc");
+        assertThat(rendered.split(SEPARATOR))
+                .filteredOn(each -> each.contains("kind:"))
+                .allSatisfy(each -> assertThat(each).containsPattern("\n  namespace: \"?config"));
+    }
+
+    @Test
+    void affinity_replacesOnlyItsOwnKind() throws Exception {
+        assertThat(render("affinity.nodeAffinity.a=b")).contains("nodeAffinity: {\"a\":\"b\"}", "weight: 100");
+        assertThat(render("affinity.podAntiAffinity.a=b"))
+                .containsOnlyOnce("podAntiAffinity")
+                .doesNotContain("weight: 100");
+    }
+
     /** As after {@code helm upgrade --reuse-values} from a chart that lacked them. */
     @Test
     void absentValues_haveTheirDefaults() throws Exception {
         String secrets = "existingSecret=token,tls.existingSecret=tls";
         String absent = Stream.of(
                         "image.digest workloadIdentity serviceAccount service networkPolicy offsiteBackups commonLabels",
+                        "affinity extraObjects",
                         "podLabels topologySpreadConstraints shutdownDelaySeconds podSecurityContext containerSecurityContext")
                 .flatMap(names -> Stream.of(names.split(" ")))
                 .map(name -> "," + name + "=null")

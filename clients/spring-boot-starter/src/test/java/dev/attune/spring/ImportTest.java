@@ -89,7 +89,7 @@ class ImportTest {
         assertThatThrownBy(() ->
                         app("away", Application.class, "attune.endpoints=127.0.0.1:1", "attune.start.timeout=200ms"))
                 .isInstanceOf(AttuneImportException.class)
-                .hasMessageContaining("attune:away/*")
+                .hasMessageContaining("attune:away/* could not be read")
                 .hasMessageContaining("no node answers");
         try (ConfigurableApplicationContext context = app(
                 "away",

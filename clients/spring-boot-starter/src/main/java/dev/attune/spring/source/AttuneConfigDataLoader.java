@@ -76,7 +76,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
         String why = describeFailure(connection, config);
         if (!resource.isOptional())
             throw new AttuneImportException(
-                    resource + " could not be read from "
+                    resource.selection().withoutProfile().sourceName() + " could not be read from "
                             + connection.properties().endpoints().stream()
                                     .map(UrlCredentials::hideInAddress)
                                     .toList() + ": " + why,

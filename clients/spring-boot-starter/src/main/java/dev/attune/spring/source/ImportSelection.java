@@ -36,6 +36,11 @@ record ImportSelection(String application, @Nullable String file, @Nullable Stri
         return dot < 0 ? plain + "-" + profile : plain.substring(0, dot) + "-" + profile + plain.substring(dot);
     }
 
+    /** Returns the import as the user wrote it. */
+    ImportSelection withoutProfile() {
+        return new ImportSelection(application, file, null);
+    }
+
     ImportSelection forProfile(String name) {
         return new ImportSelection(application, file, name);
     }

@@ -265,6 +265,8 @@ export interface components {
              * @description The release that a rollback returns to. The history marks the later writes as undone.
              */
             restores?: number;
+            /** @description The keys whose values become the declared ones even if a tuning policy has set them already. */
+            declares?: string[];
         };
         ChannelListResponse: {
             channels: components["schemas"]["ChannelResponse"][];
@@ -451,8 +453,15 @@ export interface components {
             died: number;
             /** Format: int32 */
             instances: number;
-            /** @description The command that undoes the release. */
+            /** @description The command that undoes the release. With a new version, it only lists the writes. */
             undo: string;
+            sinceStart?: components["schemas"]["CrashInfoSinceStart"];
+        };
+        CrashInfoSinceStart: {
+            /** @description Whether the version that died has never run well. */
+            newVersion: boolean;
+            /** @description Absent unless the caller may read all files of the application. */
+            changes?: string;
         };
         CreatedToken: {
             /** @description The secret, which is returned only once. */
@@ -3008,6 +3017,7 @@ export type ComparedKey = components['schemas']['ComparedKey'];
 export type ConfigEvent = components['schemas']['ConfigEvent'];
 export type ConfigEventEntry = components['schemas']['ConfigEventEntry'];
 export type CrashInfo = components['schemas']['CrashInfo'];
+export type CrashInfoSinceStart = components['schemas']['CrashInfoSinceStart'];
 export type CreatedToken = components['schemas']['CreatedToken'];
 export type DecisionActionResponse = components['schemas']['DecisionActionResponse'];
 export type DecisionExplanation = components['schemas']['DecisionExplanation'];

@@ -125,16 +125,28 @@ export function Instances({ env, app, file, query }: Props) {
       actions={<Filter label={t.filterInstances} value={q} onChange={setQ} />}
     >
       {!app && <UnreachableNotices of={page.value} />}
-      {page.value?.crashes?.map(({ application, location, release, releases, time, died, instances, undo }) => (
-        <Notice key={application} tone="failed">
-          <strong>
-            {application}: {t.instancesDied(died, instances)}
-          </strong>{" "}
-          {t.afterReleases(releases, location ? t.suspectRelease(fileLabel(location), release!) : t.unreadableRelease)}{" "}
-          · <Ago at={time} />
-          <code class="block">{undo}</code>
-        </Notice>
-      ))}
+      {page.value?.crashes?.map(
+        ({ application, location, release, releases, time, died, instances, undo, sinceStart }) => (
+          <Notice key={application} tone="failed">
+            <strong>
+              {application}: {t.instancesDied(died, instances)}
+            </strong>{" "}
+            {sinceStart?.newVersion ? (
+              t.withNewVersion
+            ) : (
+              <>
+                {t.afterReleases(
+                  releases,
+                  location ? t.suspectRelease(fileLabel(location), release!) : t.unreadableRelease,
+                )}{" "}
+                · <Ago at={time} />
+              </>
+            )}
+            {sinceStart?.changes && <span class="block">{localize(sinceStart.changes)}</span>}
+            <code class="block">{undo}</code>
+          </Notice>
+        ),
+      )}
       {page.value?.startFailures?.map(({ application, instance, time, releases, cause }) => (
         <Notice key={application} tone="failed">
           <strong>{t.failedToStart(`${application}/${instance}`)}</strong> <Ago at={time} /> ·{" "}

@@ -544,6 +544,7 @@ export const en = {
   importedByNamed: (names: string) => `Imported by ${names}`,
   furtherEntries: (count: number) => `and ${count} more`,
   instancesDied: (died: number, all: number) => `${died} of ${all} instances died`,
+  withNewVersion: "with a new version of their code; check the deployment first",
   afterReleases: (count: number, first: string) =>
     count > 1 ? `after ${count} releases, starting with ${first}` : `after ${first}`,
   suspectRelease: (file: string, release: number) => (release ? `r${release} of ${file}` : `the deletion of ${file}`),

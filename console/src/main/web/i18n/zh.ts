@@ -526,6 +526,7 @@ export const zh: Words = {
   importedByNamed: (names) => `被 ${names} 导入`,
   furtherEntries: (count) => `另有 ${count} 项`,
   instancesDied: (died, all) => `${all} 个实例中有 ${died} 个异常退出`,
+  withNewVersion: "它们运行的是新版本的代码，请先检查部署",
   afterReleases: (count, first) =>
     count > 1 ? `发生在 ${count} 次发布之后，最早的是 ${first}` : `发生在 ${first} 之后`,
   suspectRelease: (file, release) => (release ? `${file} 的 r${release}` : `删除 ${file}`),

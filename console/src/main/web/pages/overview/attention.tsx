@@ -1,5 +1,6 @@
 import { countApprovals, type Estate } from "../../api/estate";
 import { describeFiles, fileLabel } from "../../api/files";
+import type { CrashInfo } from "../../api/generated";
 import { withQuery } from "../../api/http";
 import { currentUser } from "../../api/rights";
 import type { Change } from "../../api/types";
@@ -143,29 +144,31 @@ function listPending({ environments, rejections, changes, rollouts, policies }: 
   ];
 }
 
+function describeCrash(crash: CrashInfo): Item {
+  const { environment, application, location, release, releases, time } = crash;
+  const status: Status = { tone: "failed", label: t.instancesDied(crash.died, crash.instances) };
+  const common = { status, env: environment, subject: application, to: at.application(environment, application) };
+  if (crash.sinceStart?.newVersion) return { ...common, detail: t.withNewVersion, action: t.open };
+  return {
+    ...common,
+    detail: t.afterReleases(releases, location ? t.suspectRelease(fileLabel(location), release!) : t.unreadableRelease),
+    time,
+    action: t.rollBack,
+    run: () =>
+      openDialog(
+        <RollbackToTimeDialog
+          env={environment}
+          app={application}
+          time={time}
+          shared={releases > 1 || location?.application !== application}
+        />,
+      ),
+  };
+}
+
 function listFaults({ crashes = [], unsetSecrets = [] }: Estate): Item[] {
   return [
-    ...crashes.map(({ environment, application, location, release, releases, time, died, instances }): Item => ({
-      status: { tone: "failed", label: t.instancesDied(died, instances) },
-      env: environment,
-      subject: application,
-      detail: t.afterReleases(
-        releases,
-        location ? t.suspectRelease(fileLabel(location), release!) : t.unreadableRelease,
-      ),
-      time,
-      action: t.rollBack,
-      to: at.application(environment, application),
-      run: () =>
-        openDialog(
-          <RollbackToTimeDialog
-            env={environment}
-            app={application}
-            time={time}
-            shared={releases > 1 || location?.application !== application}
-          />,
-        ),
-    })),
+    ...crashes.map(describeCrash),
     ...unsetSecrets.map(({ location, keys }): Item => ({
       status: { tone: "warning", label: t.secretNotSet },
       env: location.environment,

@@ -7,6 +7,7 @@ import dev.attune.model.kv.SystemKeys;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The releases after which most instances of an application died.
@@ -15,9 +16,16 @@ import java.util.stream.Stream;
  * @param times the time of each write, in epoch milliseconds
  * @param instances the number of instances at the time of the release
  * @param current the current release of the file when this was noticed, which tuning may have made since
+ * @param sinceStart null unless new processes have died, and a good start is known
  */
 public record CrashReport(
-        String application, Suspect suspect, List<Long> times, int died, int instances, long current) {
+        String application,
+        Suspect suspect,
+        List<Long> times,
+        int died,
+        int instances,
+        long current,
+        @Nullable SinceStart sinceStart) {
     private static final String FOLDER = "launch-crash/";
 
     /**
@@ -34,6 +42,22 @@ public record CrashReport(
         public Suspect {
             reachedMillis = Math.max(timeMillis, reachedMillis);
         }
+    }
+
+    /**
+     * The comparison with the last good start.
+     *
+     * @param changes describes the changed keys and version
+     * @param files the files whose keys it may name
+     * @param newVersion whether the code that died has never run well, so that no undo is known to help
+     * @param diedMillis the time of the last death, in epoch milliseconds
+     * @param uptimeMillis how long such processes run
+     */
+    public record SinceStart(
+            String changes, List<String> files, boolean newVersion, long diedMillis, long uptimeMillis) {}
+
+    public boolean offersUndo() {
+        return sinceStart == null || !sinceStart.newVersion;
     }
 
     public static Bytes key(InstanceScope application) {
@@ -58,10 +82,14 @@ public record CrashReport(
                 Stream.concat(times.stream(), later.times.stream()).distinct().toList(),
                 later.died,
                 later.instances,
-                current);
+                current,
+                later.sinceStart);
     }
 
     public String describe() {
+        if (!offersUndo())
+            return died + " of " + instances + " instances of " + suspect.file.environment() + "/" + application
+                    + " died with a new version of their code";
         if (suspect.release == 0)
             return died + " of " + instances + " instances of " + suspect.file.environment() + "/" + application
                     + " died after the deletion of " + suspect.file;
@@ -73,8 +101,11 @@ public record CrashReport(
                 + " died after release " + suspect.release + " of " + suspect.file;
     }
 
-    /** Returns the command that undoes the write, or after several, puts the application back before the earliest. */
+    /** Returns the command that undoes the write, or after several, puts the application back before the earliest. Without an undo to offer, it lists the writes. */
     public String toUndoCommand() {
+        if (!offersUndo())
+            return "attune history " + suspect.file.environment() + " --since "
+                    + Instant.ofEpochMilli(suspect.timeMillis);
         if (times.size() == 1 && suspect.write != 0)
             return "attune rollback " + suspect.file.environment() + " --write " + suspect.write;
         return "attune rollback " + suspect.file.environment() + "/" + application + " --to "

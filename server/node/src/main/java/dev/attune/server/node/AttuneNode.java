@@ -390,7 +390,10 @@ public final class AttuneNode implements AutoCloseable {
                 instances,
                 instanceWiring.detectCrashes(voters, problems::areHandshakesFailing, clock),
                 autopilot.metricSink(),
-                new StartFailureService(new KeyspaceClient(core.keyspace()), clock)::report);
+                new StartFailureService(
+                        new KeyspaceClient(core.keyspace()),
+                        instanceWiring.directory().local(),
+                        clock)::report);
         SessionServices sessions = new SessionServices(
                 keys,
                 subscriptions,

@@ -124,7 +124,7 @@ final class ServiceWiring {
             Autopilot.Engine tuning) {
         InstanceService fleet = new InstanceService(instances, files);
         CrashService crashes = new CrashService(reads, clock);
-        new InstanceRoutes(fleet, new StartFailureService(reads, clock), crashes).mount(table);
+        new InstanceRoutes(fleet, new StartFailureService(reads, instances.local(), clock), crashes).mount(table);
         new CheckRoutes(fileServices.publisher(), fleet, clock).mount(table);
         new ClusterRoutes(
                         new ClusterService(core.cluster(), new AuditLog(reads, audit)),

@@ -2,6 +2,7 @@ package dev.attune.services.crashes;
 
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.GoodStarts;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
@@ -22,14 +23,12 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.policies.PolicyTexts;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores a {@link CrashReport} when most instances of an application stay dead after a release. Each node examines the applications of which it
- * has lost connections, and does nothing otherwise. Not thread-safe; blocks.
+ * has lost connections, and records the starts of its instances. Not thread-safe; blocks.
  */
 public final class CrashDetector {
     /** The time between two calls of {@link #runRound}. */
@@ -60,9 +59,13 @@ public final class CrashDetector {
     private final Function<Bytes, List<CompletableFuture<Bytes>>> peers;
     private final BooleanSupplier handshakesFailing;
     private final Clock clock;
-    private final Map<InstanceScope, Integer> confirmations = new HashMap<>();
+    private final StartRecorder starts;
+    private final Map<Suspicion, Integer> confirmations = new HashMap<>();
     // By environment, so that a round reads the audit log once.
     private final Map<String, RecentWrites> writes = new HashMap<>();
+
+    /** The deaths of a broken version do not confirm a suspicion against a write. */
+    private record Suspicion(InstanceScope application, boolean offersUndo) {}
 
     /**
      * @param peers sends a request to {@link LostConnections#respond} on every other node
@@ -81,37 +84,55 @@ public final class CrashDetector {
         this.peers = peers;
         this.handshakesFailing = handshakesFailing;
         this.clock = clock;
+        this.starts = new StartRecorder(store, directory.local(), local);
     }
 
     public void runRound() {
+        try {
+            starts.runRound(clock.millis());
+        } catch (AttuneException e) {
+            // The next round tries again.
+            LOG.debug("event=starts-not-recorded", e);
+        }
         Set<InstanceScope> applications = local.listApplications();
-        confirmations.keySet().retainAll(applications);
+        confirmations.keySet().removeIf(each -> !applications.contains(each.application));
         writes.clear();
         for (InstanceScope each : applications) {
             try {
                 CrashReport found = findCrash(each).orElse(null);
                 // In a crash loop, instances are connected now and then, so one good round does not reset the count.
-                if (found == null) confirmations.computeIfPresent(each, (same, count) -> count > 1 ? count - 1 : null);
-                else if (confirmations.merge(each, 1, Integer::sum) >= ROUNDS_TO_CONFIRM) report(each, found);
+                if (found == null) lowerConfirmations(each, 1);
+                else if (confirmations.merge(new Suspicion(each, found.offersUndo()), 1, Integer::sum)
+                        >= ROUNDS_TO_CONFIRM) report(each, found);
             } catch (AttuneException e) {
                 // While the cluster is unavailable, instances cannot reconnect either.
-                confirmations.remove(each);
+                lowerConfirmations(each, ROUNDS_TO_CONFIRM);
                 LOG.debug("event=crashes-not-checked", e);
             }
         }
+    }
+
+    private void lowerConfirmations(InstanceScope application, int rounds) {
+        for (boolean offersUndo : List.of(true, false))
+            confirmations.computeIfPresent(
+                    new Suspicion(application, offersUndo), (same, count) -> count > rounds ? count - rounds : null);
     }
 
     private Optional<CrashReport> findCrash(InstanceScope application) {
         long since = clock.millis() - WINDOW_MILLIS;
         Transactions reads = new Transactions(store);
         Map<Coordinate, Pointer> used = reads.read(ReadLevel.STALE, view -> findUsed(view, application));
-        Map<Coordinate, Long> moved = findMoved(used, since);
-        local.forget(application, loss -> moved.isEmpty() || loss.lostMillis() < since);
-        List<Loss> losses = new ArrayList<>(local.list(application));
-        if (losses.isEmpty()) return Optional.empty();
-        for (CompletableFuture<Bytes> each : peers.apply(Records.write(application)))
-            losses.addAll(Futures.await(each.thenApply(response -> List.of(Records.read(response, Loss[].class)))
-                    .exceptionally(failure -> List.of())));
+        boolean written = used.entrySet().stream()
+                .anyMatch(each -> CrashAnalysis.hasMoved(each.getKey(), each.getValue(), since));
+        boolean restartsNeeded = !GoodStarts.decode(store.one(GoodStarts.key(application), ReadLevel.STALE))
+                .restartKeys()
+                .isEmpty();
+        local.forget(
+                application, loss -> loss.lostMillis() < since || !(written || (restartsNeeded && loss.endsAStart())));
+        if (local.list(application).isEmpty()) return Optional.empty();
+        List<Loss> losses = collectLosses(application);
+        List<Loss> departures = losses.stream().filter(Loss::departed).toList();
+        losses.removeIf(Loss::departed);
         if (handshakesFailing.getAsBoolean()) losses.removeIf(each -> !each.failedStart() && !each.exited());
         // This spares listing a large fleet that has lost a few connections, or has reconnected.
         if (losses.size() <= countVoters(application)) return Optional.empty();
@@ -127,14 +148,25 @@ public final class CrashDetector {
                 name -> reads.read(ReadLevel.STALE, view -> new RecentWrites(view, name, since)));
         // If an earlier write is the cause after all, the next processes die too.
         losses.removeIf(each -> recent.isExplainedByFailedWrite(each, used.keySet()));
-        if (isRepaired(recent, used.keySet(), losses, connected)) return Optional.empty();
-        List<CrashReport.Suspect> suspects = reads.read(ReadLevel.STALE, view -> listSuspects(view, moved, recent));
-        // Of the writes that the instances have only started with, the last one is the likely cause.
-        List<CrashReport.Suspect> last =
-                suspects.stream().max(Comparator.comparingLong(CrashReport.Suspect::reachedMillis)).stream()
-                        .toList();
-        return toReport(application, suspects, moved, each -> CrashTally.count(each, losses, connected))
-                .or(() -> toReport(application, last, moved, each -> CrashTally.countStarted(each, losses, connected)));
+        if (losses.isEmpty()) return Optional.empty();
+        // An orderly stop changes nothing about the deaths before it.
+        long lastLoss = losses.stream().mapToLong(Loss::lostMillis).max().orElseThrow();
+        for (Loss each : departures)
+            if (each.lostMillis() > lastLoss) connected.merge(each.instance(), each.connectedMillis(), Math::min);
+        if (isRepaired(recent, used.keySet(), lastLoss, connected)) return Optional.empty();
+        return reads.read(ReadLevel.STALE, view -> new CrashAnalysis(view, application, used, losses, connected)
+                .explain(recent, since));
+    }
+
+    /** Returns the losses and departures of all nodes. */
+    private List<Loss> collectLosses(InstanceScope application) {
+        List<Loss> all = new ArrayList<>(local.list(application));
+        all.addAll(local.listDepartures(application));
+        var query = new LostConnections.LossQuery(application.environment(), application.application(), true);
+        for (CompletableFuture<Bytes> each : peers.apply(Records.write(query)))
+            all.addAll(Futures.await(each.thenApply(response -> List.of(Records.read(response, Loss[].class)))
+                    .exceptionally(failure -> List.of())));
+        return all;
     }
 
     /** Leaves out the instances that are absent because of their token. One that has returned with a new token counts like any other. */
@@ -144,28 +176,6 @@ public final class CrashDetector {
         for (Loss each : losses) lastWasCutOff.put(each.instance(), each.cutOff());
         losses.removeIf(
                 each -> lastWasCutOff.getOrDefault(each.instance(), false) && !connected.contains(each.instance()));
-    }
-
-    private static Optional<CrashReport> toReport(
-            InstanceScope application,
-            List<CrashReport.Suspect> suspects,
-            Map<Coordinate, Long> moved,
-            Function<CrashReport.Suspect, CrashTally> deaths) {
-        List<CrashReport> reports = new ArrayList<>();
-        for (CrashReport.Suspect suspect : suspects) {
-            CrashTally tally = deaths.apply(suspect);
-            if (tally.isAlarming())
-                reports.add(new CrashReport(
-                        application.application(),
-                        suspect,
-                        List.of(suspect.timeMillis()),
-                        tally.died(),
-                        tally.instances(),
-                        moved.getOrDefault(suspect.file(), 0L)));
-        }
-        return reports.stream()
-                .sorted(Comparator.comparingLong(each -> each.suspect().timeMillis()))
-                .reduce(CrashReport::merge);
     }
 
     private int countVoters(InstanceScope application) {
@@ -178,8 +188,7 @@ public final class CrashDetector {
 
     /** Returns whether the deaths have ended with a write, after which an instance has connected. */
     private static boolean isRepaired(
-            RecentWrites recent, Set<Coordinate> files, List<Loss> losses, Map<String, Long> connected) {
-        long lastLoss = losses.stream().mapToLong(Loss::lostMillis).max().orElse(0);
+            RecentWrites recent, Set<Coordinate> files, long lastLoss, Map<String, Long> connected) {
         return !connected.isEmpty() && recent.hasWriteBetween(files, lastLoss, Collections.max(connected.values()));
     }
 
@@ -188,20 +197,9 @@ public final class CrashDetector {
                 .findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()));
     }
 
-    /** Returns the files that may have changed recently, each with its current release. */
-    private static Map<Coordinate, Long> findMoved(Map<Coordinate, Pointer> used, long sinceMillis) {
-        Map<Coordinate, Long> moved = new LinkedHashMap<>();
-        used.forEach((file, pointer) -> {
-            if (pointer.timeMillis() >= sinceMillis && !PolicyTexts.isPolicy(file)) moved.put(file, pointer.stable());
-        });
-        return moved;
-    }
-
-    private static List<CrashReport.Suspect> listSuspects(
-            StoreView view, Map<Coordinate, Long> files, RecentWrites recent) {
-        List<CrashReport.Suspect> suspects = new ArrayList<>();
-        files.forEach((file, current) -> suspects.addAll(recent.listSuspects(view, file, current)));
-        return suspects;
+    private static boolean covers(CrashReport earlier, CrashReport found) {
+        return Collections.max(earlier.times()) >= Collections.max(found.times())
+                && (earlier.offersUndo() || !found.offersUndo());
     }
 
     /** Of several nodes that notice the same crash, only one stores it. */
@@ -209,12 +207,11 @@ public final class CrashDetector {
         Bytes key = CrashReport.key(application);
         Optional<KeyValue> stored = store.one(key, ReadLevel.LINEARIZABLE);
         Optional<CrashReport> earlier = stored.map(each -> CrashReport.decode(each.value()));
-        boolean known = earlier.filter(each -> Collections.max(each.times()) >= Collections.max(found.times()))
-                .isPresent();
+        boolean known = earlier.filter(each -> covers(each, found)).isPresent();
         // A release during a crash loop must not replace those that may have started it.
-        CrashReport report = earlier.filter(
-                        each -> each.suspect().timeMillis() <= found.suspect().timeMillis()
-                                && OpenCrashes.isOpen(store, each, clock.millis(), true))
+        CrashReport report = earlier.filter(each -> each.offersUndo()
+                        && each.suspect().timeMillis() <= found.suspect().timeMillis()
+                        && OpenCrashes.isOpen(store, each, clock.millis(), true))
                 .map(each -> each.merge(found))
                 .orElse(found);
         Compare unchanged =
@@ -225,6 +222,6 @@ public final class CrashDetector {
                         .succeeded())
             LOG.warn("event=instances-died detail=\"{}\" undo=\"{}\"", report.describe(), report.toUndoCommand());
         local.forget(application, any -> true);
-        confirmations.remove(application);
+        lowerConfirmations(application, ROUNDS_TO_CONFIRM);
     }
 }

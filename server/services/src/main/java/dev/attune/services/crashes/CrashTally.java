@@ -28,11 +28,8 @@ record CrashTally(int died, int instances, boolean failing) {
         return tally.died == 1 && losses.stream().allMatch(CrashTally::mayBeJob) ? NONE : tally;
     }
 
-    private static boolean mayBeJob(Loss loss) {
-        return loss.exited()
-                && !loss.failedStart()
-                && loss.newProcess()
-                && loss.lostMillis() - loss.connectedMillis() < JOB_MILLIS_MAX;
+    static boolean mayBeJob(Loss loss) {
+        return loss.exited() && !loss.failedStart() && loss.newProcess() && loss.uptimeMillis() < JOB_MILLIS_MAX;
     }
 
     /** Counts the processes that have started with the release, as after a deployment. A single one may have been a job. */
@@ -41,16 +38,19 @@ record CrashTally(int died, int instances, boolean failing) {
                 .filter(each -> each.newProcess() && each.connectedMillis() > suspect.reachedMillis())
                 .toList();
 
-        // Undoing the first release of a file would leave a new application without it.
-        if (later.isEmpty() || suspect.created()) return NONE;
+        if (later.isEmpty()) return NONE;
         return LongStream.of(
                         later.stream().mapToLong(Loss::lostMillis).min().orElseThrow() - 1,
                         later.stream().mapToLong(Loss::connectedMillis).max().orElseThrow())
                 .mapToObj(moment -> countAt(moment, suspect, later, connected))
-                .filter(each ->
-                        each.isAlarming() && (each.died > 1 || later.stream().anyMatch(Loss::failedStart)))
+                .filter(each -> each.isAlarming()
+                        && (each.died > 1 || isLoop(later) || later.stream().anyMatch(Loss::failedStart)))
                 .findFirst()
                 .orElse(NONE);
+    }
+
+    private static boolean isLoop(List<Loss> losses) {
+        return losses.stream().filter(each -> !mayBeJob(each)).count() > LOOP_DEATHS;
     }
 
     /** Counts the instances that were connected at a moment at which the release was current. */

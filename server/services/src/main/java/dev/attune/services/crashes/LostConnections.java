@@ -1,5 +1,6 @@
 package dev.attune.services.crashes;
 
+import dev.attune.config.instance.GoodStarts;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.Lookup;
@@ -10,26 +11,34 @@ import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.subscribe.SubscriptionService;
 import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The subscriptions of this node that ended although their client did not close them, or after a failed start. They stay in memory, so a node that stops leaves none
+ * The subscriptions of this node that have recently ended, and those of new processes. They stay in memory, so a node that stops leaves none
  * behind. Thread-safe; never blocks.
  */
 public final class LostConnections {
     // All of them fit in one message between nodes.
     private static final int LOSSES_MAX = 5_000;
+    private static final int DEPARTURES_MAX = 1_000;
     // A supervisor outlives the failed start of its program, and may stop in an orderly way later.
     private static final long FAILED_EXIT_MILLIS = 5_000;
 
     private final Clock clock;
     // Guarded by this.
     private final Map<InstanceScope, Set<Loss>> losses = new HashMap<>();
+    private final Deque<Map.Entry<InstanceScope, Loss>> departures = new ArrayDeque<>();
+    private final Set<NewProcess> newProcesses = ConcurrentHashMap.newKeySet();
     private int count;
 
     /**
@@ -40,6 +49,8 @@ public final class LostConnections {
      * @param failedStart whether the process ended after it had reported a failed start
      * @param exited whether it ended itself, with an exit code that is not known
      * @param cutOff whether the node closed it because of its token
+     * @param departed whether the process stopped in an orderly way
+     * @param version the version of its code, or empty; null from a node of an earlier version
      */
     public record Loss(
             String instance,
@@ -49,7 +60,27 @@ public final class LostConnections {
             long lostMillis,
             boolean failedStart,
             boolean exited,
-            boolean cutOff) {}
+            boolean cutOff,
+            boolean departed,
+            @Nullable String version) {
+        boolean endsAStart() {
+            return newProcess && uptimeMillis() < GoodStarts.PROVEN_MILLIS;
+        }
+
+        long uptimeMillis() {
+            return lostMillis - connectedMillis;
+        }
+    }
+
+    /** A process on its first connection. */
+    record NewProcess(InstanceSpec spec, long connectedMillis) {
+        InstanceScope application() {
+            return new InstanceScope(spec.environment(), spec.application());
+        }
+    }
+
+    /** A node of an earlier version does not ask for departures, and would take them for deaths. */
+    record LossQuery(String environment, String application, boolean withDepartures) {}
 
     public LostConnections(Clock clock) {
         this.clock = clock;
@@ -62,7 +93,22 @@ public final class LostConnections {
 
     /** Responds to the request of another node. */
     public Bytes respond(Bytes request) {
-        return Records.write(list(Records.read(request, InstanceScope.class)));
+        LossQuery query = Records.read(request, LossQuery.class);
+        InstanceScope application = new InstanceScope(query.environment, query.application);
+        List<Loss> all = new ArrayList<>(list(application));
+        if (query.withDepartures) all.addAll(listDepartures(application));
+        return Records.write(all);
+    }
+
+    synchronized List<Loss> listDepartures(InstanceScope application) {
+        return departures.stream()
+                .filter(each -> each.getKey().equals(application))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    Set<NewProcess> listNewProcesses() {
+        return Set.copyOf(newProcesses);
     }
 
     synchronized List<Loss> list(InstanceScope application) {
@@ -78,7 +124,16 @@ public final class LostConnections {
         list(application).stream().filter(selected).forEach(each -> remove(application, each));
     }
 
+    void forget(NewProcess process) {
+        newProcesses.remove(process);
+    }
+
     private synchronized void add(InstanceScope application, Loss loss) {
+        if (loss.departed) {
+            if (departures.size() == DEPARTURES_MAX) departures.removeFirst();
+            departures.addLast(Map.entry(application, loss));
+            return;
+        }
         if (count < LOSSES_MAX
                 && losses.computeIfAbsent(application, absent -> new HashSet<>())
                         .add(loss)) count++;
@@ -117,6 +172,7 @@ public final class LostConnections {
         private final Voters.Seat next;
         private final long connectedMillis = clock.millis();
         private volatile boolean ended;
+        private volatile boolean departed;
         private volatile boolean exited;
         private volatile boolean cutOff;
         private volatile long failedMillis;
@@ -125,6 +181,7 @@ public final class LostConnections {
             this.spec = spec;
             this.newProcess = newProcess;
             this.next = next;
+            if (newProcess) newProcesses.add(new NewProcess(spec, connectedMillis));
         }
 
         @Override
@@ -135,6 +192,7 @@ public final class LostConnections {
         @Override
         public void startFailed(String cause) {
             failedMillis = clock.millis();
+            forget(new NewProcess(spec, connectedMillis));
             next.startFailed(cause);
         }
 
@@ -145,6 +203,7 @@ public final class LostConnections {
         @Override
         public void left() {
             if (!ended) {
+                forget(new NewProcess(spec, connectedMillis));
                 Loss now = new Loss(
                         spec.id(),
                         Lookup.order(spec.cluster(), spec.dataCentre()),
@@ -153,7 +212,9 @@ public final class LostConnections {
                         clock.millis(),
                         hasJustFailed(),
                         exited,
-                        cutOff);
+                        cutOff,
+                        departed,
+                        GoodStarts.readVersion(spec));
                 ended = true;
                 add(new InstanceScope(spec.environment(), spec.application()), now);
             }
@@ -174,7 +235,7 @@ public final class LostConnections {
 
         @Override
         public void departed() {
-            if (!hasJustFailed()) ended = true;
+            if (!hasJustFailed()) departed = true;
             next.departed();
         }
     }

@@ -14,6 +14,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.time.Clock;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the crashes that still need attention. Thread-safe; blocks. */
 public final class CrashService {
@@ -57,6 +58,16 @@ public final class CrashService {
                 ApiValues.time(report.suspect().timeMillis()),
                 report.died(),
                 report.instances(),
-                report.toUndoCommand());
+                report.toUndoCommand(),
+                toSinceStart(caller, report));
+    }
+
+    private static CrashInfo.@Nullable SinceStart toSinceStart(Principal caller, CrashReport report) {
+        CrashReport.SinceStart since = report.sinceStart();
+        if (since == null) return null;
+        String environment = report.suspect().file().environment();
+        boolean readable = since.files().stream()
+                .allMatch(each -> caller.rights().allows(Verb.READ, environment, report.application(), each));
+        return new CrashInfo.SinceStart(since.newVersion(), readable ? since.changes() : null);
     }
 }

@@ -171,7 +171,7 @@ public final class Instances implements InstanceRegistry {
         }
     }
 
-    List<InstanceRecord> listRecords() {
+    public List<InstanceRecord> listRecords() {
         return listAll().stream().map(each -> each.record).toList();
     }
 

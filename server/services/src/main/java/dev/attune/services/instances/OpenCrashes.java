@@ -1,9 +1,12 @@
 package dev.attune.services.instances;
 
 import dev.attune.config.instance.CrashReport;
+import dev.attune.config.instance.GoodStarts;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -21,10 +24,12 @@ public final class OpenCrashes {
 
     private OpenCrashes() {}
 
-    /** A rollback past the earliest release ends a report. A new content of that file does once an instance is back. */
+    /** A rollback past the earliest release ends a report, as a good start ends one about new processes. A new content of that file does once an instance is back. */
     public static boolean isOpen(KeyspaceClient store, CrashReport report, long nowMillis, boolean hasInstances) {
         CrashReport.Suspect suspect = report.suspect();
-        if (nowMillis - suspect.reachedMillis()
+        CrashReport.SinceStart since = report.sinceStart();
+        if (since != null && hasStartedWell(store, report, since)) return false;
+        if (nowMillis - (since == null ? suspect.reachedMillis() : since.diedMillis())
                 > (hasInstances ? SHOWN_WITH_INSTANCES : SHOWN_WITHOUT_INSTANCES).toMillis()) return false;
         long current = store.one(FileKeys.pointer(suspect.file()), ReadLevel.STALE)
                 .map(each -> Pointer.decode(each).stable())
@@ -42,5 +47,12 @@ public final class OpenCrashes {
                             && (hasInstances || later.kind() == ReleaseKind.ROLLBACK)) open.set(false);
                 });
         return open.get();
+    }
+
+    private static boolean hasStartedWell(KeyspaceClient store, CrashReport report, CrashReport.SinceStart since) {
+        Bytes key = GoodStarts.key(new InstanceScope(report.suspect().file().environment(), report.application()));
+        return GoodStarts.decode(store.one(key, ReadLevel.STALE)).starts().stream()
+                .anyMatch(each -> each.timeMillis() > since.diedMillis()
+                        && GoodStarts.outlasts(each.uptimeMillis(), since.uptimeMillis()));
     }
 }

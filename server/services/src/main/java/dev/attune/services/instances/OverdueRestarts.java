@@ -29,10 +29,10 @@ public final class OverdueRestarts implements ProblemSource {
         this.instances = instances;
     }
 
-    @Override
-    public List<OpenProblem> find(long nowMillis) {
+    /** Returns the keys that need a restart on one of these instances. */
+    public static Map<InstanceScope, Set<String>> listWaitingKeys(List<InstanceRecord> instances) {
         Map<InstanceScope, Set<String>> keys = new LinkedHashMap<>();
-        for (InstanceRecord instance : instances.listRecords())
+        for (InstanceRecord instance : instances)
             for (InstanceRecord.State state : instance.states().values()) {
                 if (state.keys() == null) continue;
                 for (KeyStatus each : state.keys().all())
@@ -44,8 +44,13 @@ public final class OverdueRestarts implements ProblemSource {
                                         first -> new TreeSet<>())
                                 .add(each.key());
             }
+        return keys;
+    }
+
+    @Override
+    public List<OpenProblem> find(long nowMillis) {
         List<OpenProblem> found = new ArrayList<>();
-        keys.forEach((scope, names) -> {
+        listWaitingKeys(instances.listRecords()).forEach((scope, names) -> {
             if (nowMillis - waiting.note(scope, nowMillis) >= OVERDUE_MILLIS) found.add(describe(scope, names));
         });
         waiting.endRound();

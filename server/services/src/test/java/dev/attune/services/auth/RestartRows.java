@@ -1,6 +1,7 @@
 package dev.attune.services.auth;
 
 import dev.attune.access.Verb;
+import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.model.session.ClientFrame;
@@ -8,6 +9,7 @@ import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileService;
 import dev.attune.services.instances.CrashService;
+import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.StartFailureService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.rollouts.RestartService;
@@ -27,7 +29,8 @@ final class RestartRows {
                 Set.of(Verb.READ, Verb.RELEASE),
                 by -> restarts.restart(by, "prod", "orders", pending, ""));
 
-        StartFailureService failures = new StartFailureService(store, Clock.systemUTC());
+        StartFailureService failures = new StartFailureService(
+                store, new Instances("n1", Clock.systemUTC(), MemoryBudget.ofHeap()), Clock.systemUTC());
         var report = new ClientFrame.StartFailed(1, InstanceSpec.of("i1", "prod", "orders"), Map.of(), "no Redis");
         matrix.row(
                 "StartFailureService.report/2",

@@ -153,7 +153,8 @@ final class CrashDetectorTest {
                         "2030-01-01T00:00:10Z",
                         4,
                         5,
-                        "attune rollback prod --write " + write));
+                        "attune rollback prod --write " + write,
+                        null));
         files.rollback(ADMIN, SHARED, 1, WHY);
         fleet.forEach(Connection::lose);
         assertThat(pass(60)).isEmpty();

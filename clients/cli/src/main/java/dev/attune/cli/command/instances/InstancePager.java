@@ -14,6 +14,7 @@ import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -63,6 +64,12 @@ final class InstancePager {
     }
 
     private static String describe(CrashInfo crash) {
+        CrashInfo.SinceStart since = crash.sinceStart();
+        String changes = since == null || since.changes() == null ? "" : "; " + SafeText.line(since.changes());
+        String deaths = crash.died() + " of " + crash.instances() + " instances of " + crash.application() + " died";
+        if (since != null && since.newVersion())
+            return deaths + " with a new version of their code" + changes
+                    + "\nCheck the deployment first. To list the writes, run: " + crash.undo();
         FileLocation file = crash.location();
         String first = file == null
                 ? "a release of a file that you may not read"
@@ -70,9 +77,9 @@ final class InstancePager {
                         + FileAddress.show(
                                 new Coordinate(file.environment(), file.application(), file.cluster(), file.file()));
         boolean several = crash.releases() > 1;
-        return crash.died() + " of " + crash.instances() + " instances of " + crash.application() + " died after "
+        return deaths + " after "
                 + (several ? crash.releases() + " releases, starting with " : "") + first + ", made at "
-                + TimeFormatter.show(crash.time())
+                + TimeFormatter.show(crash.time()) + changes
                 + (several ? "\nAny of them can be the cause. To undo all, " : "\nTo undo it, ")
                 + (file == null ? "ask the file's owner to run: " : "run: ") + crash.undo();
     }

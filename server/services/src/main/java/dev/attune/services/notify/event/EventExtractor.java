@@ -228,7 +228,11 @@ public final class EventExtractor {
                 "release",
                 Long.toString(crash.suspect().release()));
         found.add(new Occurrence.Plain(create(EventType.INSTANCES_DIED, scope, crash.describe(), labels)
-                .withMessage("To undo it, run: " + crash.toUndoCommand())));
+                .withMessage(
+                        crash.offersUndo()
+                                ? "To undo it, run: " + crash.toUndoCommand()
+                                : "Check the deployment first. For what has changed, run: attune instances "
+                                        + file.environment() + "/" + crash.application())));
     }
 
     private void readRollout(KeyValue put, Optional<KeyValue> previous) {

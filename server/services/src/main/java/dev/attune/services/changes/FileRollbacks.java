@@ -110,13 +110,12 @@ final class FileRollbacks {
         Optional<StoredRelease> write = read(after);
         Optional<StoredRelease> result = read(rollback.edit.after());
         if (write.isEmpty() || result.isEmpty()) return false;
-        if (read(before)
-                .filter(each ->
-                        each.compareTuning(write.get()).overlaps(write.get().compareTuning(result.get())))
-                .isPresent()) return false;
-        String restored = result.get().release().sha256();
-        if (write.get().release().sha256().equals(restored)) return true;
         Optional<StoredRelease> earlier = read(before);
+        boolean declarationStays = earlier.filter(each ->
+                        each.compareTuning(write.get()).overlaps(write.get().compareTuning(result.get())))
+                .isEmpty();
+        String restored = result.get().release().sha256();
+        if (declarationStays && write.get().release().sha256().equals(restored)) return true;
         if (earlier.isPresent() && earlier.get().release().sha256().equals(restored)) return false;
 
         Map<String, String> values = parse(result.get());
@@ -124,7 +123,10 @@ final class FileRollbacks {
         List<KeyDiff.Entry> kept = written.stream()
                 .filter(each -> Objects.equals(each.after(), values.get(each.key())))
                 .toList();
-        return (!kept.isEmpty() && kept.size() == written.size())
+        boolean hasValues = !written.isEmpty()
+                || earlier.filter(each -> !each.compareTuning(write.get()).isEmpty())
+                        .isPresent();
+        return (hasValues && declarationStays && kept.size() == written.size())
                 || kept.stream()
                         .anyMatch(each -> each.after() != null && each.after().contains(SecretSyntax.ENCRYPTED_START));
     }

@@ -34,7 +34,9 @@ final class PinModel {
     }
 
     Content keepIn(Content source) {
-        return holds() ? source.with(Map.of(Key.POOL, layers.declared.get(Key.POOL))) : source;
+        return holds() && source.get(Key.POOL) != layers.stable().get(Key.POOL)
+                ? source.with(Map.of(Key.POOL, layers.declared.get(Key.POOL)))
+                : source;
     }
 
     private boolean holds() {

@@ -32,7 +32,9 @@ public final class QueuedEdits {
     }
 
     private static Bytes merge(FileSnapshot file, long base, StoredRelease queued) {
-        if (base == 0 || file.current() == 0) throw refuse(file, base == 0 ? "created it" : "deleted it");
+        if (base == 0 || file.current() == 0)
+            throw refuse(file.file()
+                    + ": an earlier rollout has created or deleted it. Edit the current file, and release it again");
         StoredRelease earlier = file.readRelease(base);
         Document before = file.parse(earlier);
         Document wanted = file.parse(queued);
@@ -45,14 +47,13 @@ public final class QueuedEdits {
         // Undoing the step from the queued text to its base makes the queued edit.
         return new InverseEdit(wanted, before)
                 .applyTo(now, keys, shared)
-                .orElseThrow(() -> refuse(file, "changed the same lines of " + (shared.isEmpty() ? keys : shared)))
+                .orElseThrow(() -> refuse(file.file() + ": an earlier rollout has changed the same lines of "
+                        + (shared.isEmpty() ? keys : shared) + ". Edit the current file, and release it again"))
                 .bytes();
     }
 
-    private static AttuneException refuse(FileSnapshot file, String what) {
-        return new AttuneException(
-                ErrorCode.CONFLICT,
-                file.file() + ": an earlier rollout has " + what + ". Edit the current file, and release it again");
+    private static AttuneException refuse(String message) {
+        return new AttuneException(ErrorCode.CONFLICT, message);
     }
 
     /** Below compatibility level 6, a queued rollout replaces whole files. This warns of the values of running rollouts that it lacks. */

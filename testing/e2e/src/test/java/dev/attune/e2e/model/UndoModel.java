@@ -167,7 +167,13 @@ final class UndoModel {
             boolean declarationGone = app == App.SHOP
                     && write.keys().contains(Key.POOL)
                     && !Objects.equals(write.declaredValues().get(Key.POOL), layers.declared.get(Key.POOL));
-            if ((!gone.isEmpty() || declarationGone) && !secretStays)
+            boolean orderGone = write.reverse(Set.of(app)).isEmpty()
+                    && !write.before
+                            .stable()
+                            .startingWith(write.order)
+                            .describe(app)
+                            .equals(layers.stable().startingWith(rollback.order).describe(app));
+            if ((!gone.isEmpty() || declarationGone || orderGone) && !secretStays)
                 write.undoneBy
                         .computeIfAbsent(rollback, any -> EnumSet.noneOf(App.class))
                         .add(app);

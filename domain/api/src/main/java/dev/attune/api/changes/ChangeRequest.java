@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 public record ChangeRequest(
         @Nullable String message,
         @Nullable List<Edit> edits,
-        @JsonPropertyDescription("The rollout that releases the change, without files. Approvals cover it.") @Nullable
+        @Nullable @JsonPropertyDescription("The rollout that releases the change, without files. Approvals cover it.")
                 StartRolloutRequest rollout,
-        @JsonPropertyDescription("When to release the approved change, as in 2026-12-24T18:00:00Z.") @Nullable
+        @Nullable @JsonPropertyDescription("When to release the approved change, as in 2026-12-24T18:00:00Z.")
                 String releaseAt,
-        @JsonPropertyDescription("The users whose review is requested. Others may approve too.") @Nullable
+        @Nullable @JsonPropertyDescription("The users whose review is requested. Others may approve too.")
                 List<String> reviewers) {
     /** Creates a request that leaves the strategy and the time to whoever releases the change. */
     public ChangeRequest(@Nullable String message, @Nullable List<Edit> edits) {
@@ -35,7 +35,7 @@ public record ChangeRequest(
             @JsonPropertyDescription("True to store an unmarked value in plaintext although it replaces a secret.")
                     @Nullable Boolean plaintext,
             @JsonPropertyDescription("Makes the content that of a canary rule.") @Nullable Canary canary,
-            @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.") @Nullable
+            @Nullable @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.")
                     Boolean rollback,
             @JsonPropertyDescription(
                             "The release that a rollback returns to. The history marks the later writes as undone.")

@@ -23,6 +23,6 @@ public record CrashInfo(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SinceStart(
             @JsonPropertyDescription("Whether the version that died has never run well.") boolean newVersion,
-            @JsonPropertyDescription("Absent unless the caller may read all files of the application.") @Nullable
+            @Nullable @JsonPropertyDescription("Absent unless the caller may read all files of the application.")
                     String changes) {}
 }

@@ -13,7 +13,7 @@ public record RolloutInstanceList(
         List<Target> instances,
         long revision,
         @Nullable List<Bystander> notAsked,
-        @JsonPropertyDescription("The nodes that do not respond. Their instances may lack the release.") @Nullable
+        @Nullable @JsonPropertyDescription("The nodes that do not respond. Their instances may lack the release.")
                 List<UnreachableNode> unreachable,
         @JsonPropertyDescription("True if the limit has left out instances.") @Nullable Boolean truncated) {
     /** A targeted instance. */

@@ -17,7 +17,7 @@ public record RolloutResponse(
         @Nullable NotInEffect notInEffect,
         @Nullable List<StageAssessment> judged,
         @Nullable Restarts restarts,
-        @JsonPropertyDescription("How many of the LOST instances have shut down gracefully. Absent for none.") @Nullable
+        @Nullable @JsonPropertyDescription("How many of the LOST instances have shut down gracefully. Absent for none.")
                 Integer left) {
     /** The progress of the restarts. Instances are named APPLICATION/ID. */
     public record Restarts(

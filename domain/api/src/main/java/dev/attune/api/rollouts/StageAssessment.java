@@ -48,7 +48,7 @@ public record StageAssessment(
             @JsonPropertyDescription("ratio, or plain if the change and the margin are in the metric's unit")
                     String scale,
             @Nullable Double limit,
-            @JsonPropertyDescription("The signed change from the baseline at which the margin ends.") @Nullable
+            @Nullable @JsonPropertyDescription("The signed change from the baseline at which the margin ends.")
                     Double tolerated,
             @JsonPropertyDescription("seconds, share or per-second, if it is known") @Nullable String unit,
             @Nullable List<Point> points,

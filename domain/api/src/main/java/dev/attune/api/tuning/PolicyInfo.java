@@ -43,7 +43,7 @@ public record PolicyInfo(
             @Nullable Long decisions,
             @Nullable String value,
             @Nullable String lastGood,
-            @JsonPropertyDescription("Why the policy only recommends; empty while it is trusted.") @Nullable
+            @Nullable @JsonPropertyDescription("Why the policy only recommends; empty while it is trusted.")
                     String tripped,
             @Nullable Boolean goalLost,
             @JsonPropertyDescription("The share of the time, of about the last day, in which the goal was met.")

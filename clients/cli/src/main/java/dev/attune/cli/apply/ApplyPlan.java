@@ -2,6 +2,7 @@ package dev.attune.cli.apply;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.AppliedCommit;
+import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceUpdate;
@@ -82,8 +83,11 @@ public record ApplyPlan(
     /** Throws if a file is invalid. The message starts with {@code consequence}. */
     public void requireValid(String environment, String consequence) {
         if (problems.isEmpty()) return;
-        throw new IllegalArgumentException(
-                consequence + ". Correct these files, or leave them out with --exclude:" + listProblems(environment));
+        // Leaving out a renamed file would only delete the old one.
+        boolean deletes = files().stream().anyMatch(each -> each.drift().kind() == DriftState.DELETED);
+        throw new IllegalArgumentException(consequence
+                + (deletes ? ". Correct these files:" : ". Correct these files, or leave them out with --exclude:")
+                + listProblems(environment));
     }
 
     /** Returns the first problems, each on a new line. */

@@ -23,6 +23,8 @@ final class CountedValues {
     private static final Pattern FIRST_WORD_END = Pattern.compile("[ =:]");
     private static final Pattern COMMENT = Pattern.compile("^(#|//|;).*| # .*");
     private static final Pattern LINE_END = Pattern.compile("\n|\r(?!\n)");
+    // Formats such as nginx's allow several statements in a line.
+    private static final Pattern STATEMENT_END = Pattern.compile("(?<=[;{]) |(?<=^}| }) |(?<=;)(?=})");
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     final List<Item> items;
@@ -95,10 +97,17 @@ final class CountedValues {
         for (String line : LINE_END.split(aliases.apply(whole), -1)) {
             String text = SPACES.matcher(line.strip()).replaceAll(" ");
             if (detail == Detail.WORDS) text = COMMENT.matcher(text).replaceFirst("");
-            if (text.isEmpty() || (detail == Detail.WORDS && text.codePoints().noneMatch(Character::isLetterOrDigit)))
-                continue;
-            Value value = new Value(FIRST_WORD_END.split(text, 2)[0], detail == Detail.WHITESPACE ? line : text);
-            items.add(new Item(value, "", line.length() - line.stripLeading().length()));
+            int indent = line.length() - line.stripLeading().length();
+            for (String part : detail == Detail.WORDS ? STATEMENT_END.split(text, -1) : new String[] {text}) {
+                if (part.isEmpty()
+                        || (detail == Detail.WORDS && part.codePoints().noneMatch(Character::isLetterOrDigit)))
+                    continue;
+                items.add(new Item(
+                        new Value(FIRST_WORD_END.split(part, 2)[0], detail == Detail.WHITESPACE ? line : part),
+                        "",
+                        indent));
+                if (part.endsWith("{")) indent++;
+            }
         }
         return new CountedValues(items);
     }

@@ -443,9 +443,7 @@ public final class FilePlanner {
 
         /** Returns this content with no tuned value in these keys. */
         public Content declaring(KeySet keys) {
-            return tuned == null
-                    ? this
-                    : new Content(bytes, sha256, declaredFormat, tuned.take(TunedValues.NONE, keys::contains));
+            return tuned == null ? this : new Content(bytes, sha256, declaredFormat, tuned.without(keys::contains));
         }
     }
 

@@ -120,6 +120,13 @@ public record StoredRelease(
                 .toList();
     }
 
+    /** Returns {@link #listRedeclared} for a diff, which must not suggest that instances get these values. */
+    public List<KeyDiff.Entry> describeRedeclared(StoredRelease later, String file, ParseLimits limits) {
+        return listRedeclared(later, file, limits).stream()
+                .map(each -> each.mapValues(value -> value + " (declared)"))
+                .toList();
+    }
+
     /** See {@link TunedValues#findDeclared}. */
     public String findDeclared(String key, String value) {
         return tuned == null ? value : tuned.findDeclared(key, value);

@@ -1,5 +1,8 @@
 package dev.attune.config.release;
 
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.format.Document;
 import dev.attune.config.layers.KeySet;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
@@ -57,6 +60,20 @@ public record TunedValues(Map<String, Entry> entries) {
             if (!entry.declared.equals(entry.tuned)) hidden.put(key, entry.declared);
         });
         return hidden;
+    }
+
+    /** Returns a content with the declared value in each key that has the tuned one. */
+    public Document removeFrom(Document content) {
+        Map<String, String> values = entries.isEmpty() ? null : content.keys();
+        if (values == null) return content;
+        Document declared = content;
+        for (Map.Entry<String, String> each : retainIn(values).listHidden().entrySet())
+            declared = KeyEdits.apply(declared, KeyEdit.set(each.getKey(), each.getValue()), (alias, value) -> true);
+        return declared;
+    }
+
+    public TunedValues without(Predicate<String> keys) {
+        return take(NONE, keys);
     }
 
     /** Returns the keys that differ in two releases even if their texts agree. */

@@ -11,8 +11,10 @@ import java.util.Set;
 
 /** Why a rollout is aborted or rolled back. */
 public enum StopCause {
-    /** An abort, or a write or rollout that replaces it. */
+    /** An abort, or a write that replaces it. */
     PERSON,
+    /** A rollout that takes over, and may keep some of its values on purpose. */
+    OVERRIDE,
     GUARD,
     /** An instance could not apply the release, or vanished while it had it. */
     FAILURE,
@@ -48,6 +50,6 @@ public enum StopCause {
 
     /** Returns whether pipelines must not release the same values again. */
     public boolean blocksRetry() {
-        return this == PERSON || this == GUARD || this == FAILURE;
+        return this == PERSON || this == OVERRIDE || this == GUARD || this == FAILURE;
     }
 }

@@ -88,6 +88,23 @@ final class ChangeReleases {
         return pipeline.checkDraft(new Batch(edits, draft(change, "check"), Clearance.FULL));
     }
 
+    /** Returns the message of a change with the tuned values that it declares, which no diff shows its reviewers. */
+    String addDeclarations(String environment, String message, List<ChangeService.Text> texts) {
+        StringBuilder all = new StringBuilder(message);
+        for (ChangeService.Text each : texts) {
+            ChangeEdit edit = each.edit();
+            if (edit.declares().isEmpty()) continue;
+            Coordinate file = new Coordinate(environment, edit.application(), edit.cluster(), edit.file());
+            List<String> keys =
+                    new ArrayList<>(pipeline.declared().listAdopted(file, each.text(), ReadLevel.LINEARIZABLE));
+            keys.retainAll(edit.declares());
+            String note = file + ": a tuned value becomes the declared value: " + String.join(", ", keys);
+            if (!keys.isEmpty() && !message.contains(note))
+                all.append(all.isEmpty() ? "" : "\n").append(note);
+        }
+        return all.toString();
+    }
+
     private Batch toBatch(StoredChange held, List<Bytes> texts, String who) {
         List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
         String reason = held.emergency();

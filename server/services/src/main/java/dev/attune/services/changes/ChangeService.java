@@ -144,7 +144,16 @@ public final class ChangeService {
     Change createWithPlan(Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
         return storeDraft(
-                caller, environment, draft(generateId(), caller, message, clock.millis(), texts), texts, plan);
+                caller,
+                environment,
+                draft(
+                        generateId(),
+                        caller,
+                        releases.addDeclarations(environment, message, texts),
+                        clock.millis(),
+                        texts),
+                texts,
+                plan);
     }
 
     private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
@@ -212,7 +221,12 @@ public final class ChangeService {
     /** Replaces the edits and the release plan of a draft. Only its author may. */
     Change edit(Principal caller, String environment, String id, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
-        return replaceDraft(caller, readAuthorized(caller, Verb.EDIT, environment, id), message, texts, plan);
+        return replaceDraft(
+                caller,
+                readAuthorized(caller, Verb.EDIT, environment, id),
+                releases.addDeclarations(environment, message, texts),
+                texts,
+                plan);
     }
 
     /** Creates or replaces a draft. Fails with {@code CONFLICT} if it is no longer as the caller has read it. */

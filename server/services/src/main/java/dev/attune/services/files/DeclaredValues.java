@@ -62,7 +62,8 @@ public final class DeclaredValues {
                 .isPresent();
     }
 
-    private static Optional<TunedValues> readStored(StoreView view, Coordinate file) {
+    /** Returns the tuned values of the current release, if it stores them. */
+    public static Optional<TunedValues> readStored(StoreView view, Coordinate file) {
         return view.get(FileKeys.pointer(file))
                 .map(Pointer::decode)
                 .filter(pointer -> !pointer.isDeleted())

@@ -1,7 +1,6 @@
 package dev.attune.services.files;
 
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -75,13 +74,11 @@ public final class FileTuning {
 
     /** Returns the content of a release with the declared values in place of the tuned ones. Below level 6, only those of the current one are known. */
     public Document parseDeclared(StoredRelease stored) {
-        Document declared = snapshot.parse(stored);
-        if (!isStored() && stored.release().number() != snapshot.current()) return declared;
-        for (Map.Entry<String, String> each : read(stored).listHidden().entrySet())
-            if (isStored() || findOwner(each.getKey()).isPresent())
-                declared =
-                        KeyEdits.apply(declared, KeyEdit.set(each.getKey(), each.getValue()), (alias, value) -> true);
-        return declared;
+        return read(stored)
+                .without(key -> !isStored()
+                        && (stored.release().number() != snapshot.current()
+                                || findOwner(key).isEmpty()))
+                .removeFrom(snapshot.parse(stored));
     }
 
     /** See {@link TunedValues#compare}. */

@@ -25,9 +25,11 @@ public final class QueuedEdits {
         if (release == 0) return new FileEdit.Delete(file.file(), file.current(), true);
         StoredRelease queued = file.readRelease(release);
         Bytes content = file.current() == base ? queued.release().text() : merge(file, base, queued);
+
         List<String> declares = file.findRelease(base)
                 .map(each -> file.compare(each, queued).names())
                 .orElse(List.of());
+        StoppedEdits.requireNoneSince(file, queued, content, declares);
         return new FileEdit.PutEncrypted(file.file(), file.current(), content, null, Set.of(), null, declares);
     }
 

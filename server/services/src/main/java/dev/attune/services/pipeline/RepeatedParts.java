@@ -43,7 +43,7 @@ record RepeatedParts(String file, List<Entry> entries) {
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 switch (entries.get(0).stop.kind()) {
-                    case ROLLOUT ->
+                    case ROLLOUT, OVERRIDDEN ->
                         "This would release the stopped value of " + describe()
                                 + " (expected: a source without that edit, or --undo-rollback " + key + ")";
                     case UNDO, ROLLBACK ->
@@ -57,7 +57,7 @@ record RepeatedParts(String file, List<Entry> entries) {
 
     Optional<CodedWarning> toWarning() {
         return entries.stream().findFirst().map(first -> switch (first.stop.kind()) {
-            case ROLLOUT -> WarningCode.STOPPED_VALUE.with("releases the stopped value of " + describe());
+            case ROLLOUT, OVERRIDDEN -> WarningCode.STOPPED_VALUE.with("releases the stopped value of " + describe());
             case UNDO, ROLLBACK -> WarningCode.EMERGENCY_UNDONE.with("undoes the rollback of " + describe());
             case EMERGENCY -> WarningCode.EMERGENCY_UNDONE.with("undoes the emergency release of " + describe());
         });

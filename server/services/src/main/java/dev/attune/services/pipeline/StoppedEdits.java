@@ -10,13 +10,19 @@ import dev.attune.config.format.Format;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.config.release.TunedValues;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.RequestWarnings;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -29,6 +35,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -47,11 +54,24 @@ public final class StoppedEdits {
      *
      * @param current null if the file does not exist
      * @param next null for a deletion
+     * @param declares the keys whose tuned values the source has itself
      */
     public record Candidate(
-            Coordinate file, Format format, @Nullable Bytes current, @Nullable Bytes next, SecretAliases secrets) {
-        private @Nullable Document parse(@Nullable Bytes content) {
-            return content == null ? null : Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing());
+            Coordinate file,
+            Format format,
+            @Nullable Bytes current,
+            @Nullable Bytes next,
+            SecretAliases secrets,
+            List<String> declares) {
+        public Candidate(
+                Coordinate file, Format format, @Nullable Bytes current, @Nullable Bytes next, SecretAliases secrets) {
+            this(file, format, current, next, secrets, List.of());
+        }
+
+        private @Nullable Document parse(@Nullable Bytes content, TunedValues tuned) {
+            return content == null
+                    ? null
+                    : tuned.removeFrom(Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing()));
         }
     }
 
@@ -104,6 +124,28 @@ public final class StoppedEdits {
         return warnings;
     }
 
+    /** Fails with {@code FAILED_PRECONDITION} if the content of a queued release repeats a rollout that was stopped while it waited. */
+    static void requireNoneSince(FileSnapshot file, StoredRelease queued, Bytes next, List<String> declares) {
+        Candidate write = new Candidate(
+                file.file(),
+                file.format(),
+                file.current() == 0 ? null : file.readCurrentContent(),
+                next,
+                SecretAliases.NONE,
+                declares);
+        for (KeyValue each : file.view().range(StoppedWrite.all(file.file().environment()))) {
+            if (each.modRevision() <= queued.release().revision()) continue;
+            StoppedWrite stop = Records.read(each.value(), StoppedWrite.class);
+            if (stop.kind() != StoppedWrite.Kind.ROLLOUT || !stop.file().equals(file.file())) continue;
+            Optional<CodedWarning> repeated =
+                    new RepeatedParts(file.file().file(), compare(file.view(), stop, write)).toWarning();
+            if (repeated.isPresent())
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        file.file() + ": " + repeated.get().message());
+        }
+    }
+
     private RepeatedParts find(Candidate write) {
         List<StoppedWrite> candidates = new ArrayList<>(stops.getOrDefault(write.file, List.of()));
         // A new file may be another one of its application, renamed.
@@ -121,8 +163,9 @@ public final class StoppedEdits {
 
     private static List<RepeatedParts.Entry> compare(StoreView view, StoppedWrite stop, Candidate write) {
         boolean own = stop.file().equals(write.file);
-        Document current = own ? write.parse(write.current) : readCurrent(view, stop);
-        Document next = write.parse(write.next);
+        TunedValues tuned = DeclaredValues.readStored(view, write.file).orElse(TunedValues.NONE);
+        Document current = own ? write.parse(write.current, tuned) : readCurrent(view, stop);
+        Document next = write.parse(write.next, tuned.without(write.declares::contains));
         List<RepeatedParts.Entry> entries = new ArrayList<>();
         boolean known = stop.forEachEdit(view, (before, after) -> {
             StoppedEdit edit = new StoppedEdit(before, after, write.secrets.forEdit(before, after, current));
@@ -169,7 +212,18 @@ public final class StoppedEdits {
 
     /** Forgets the edits of a file, because the source has given them up or may release them. Those that were stopped during the request stay. */
     public void forget(Coordinate file) {
-        for (StoppedWrite each : stops.getOrDefault(file, List.of()))
+        forget(stops.getOrDefault(file, List.of()));
+    }
+
+    /** Forgets that a file was created or deleted. Edits of its content stay, because it may return under another name. */
+    public void forgetAfterDeletion(Coordinate file) {
+        forget(stops.getOrDefault(file, List.of()).stream()
+                .filter(each -> each.before() == 0 || each.after() == 0)
+                .toList());
+    }
+
+    private void forget(List<StoppedWrite> ended) {
+        for (StoppedWrite each : ended)
             store.run(new Operation.Txn(
                     List.of(Compare.modRevisionIs(each.key(), revisions.getOrDefault(each, 0L))),
                     List.of(Operation.Delete.of(each.key())),

@@ -9,6 +9,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.Reversal;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.config.release.TunedValues;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -25,6 +26,7 @@ import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -48,6 +50,8 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
     /** How the write was stopped. A refusal names the first kind, which is the likely cause of the others. */
     public enum Kind {
         ROLLOUT,
+        /** A rollout that another one has taken over. */
+        OVERRIDDEN,
         UNDO,
         /** A rollback to a release or a time, which stops each write between the two releases. */
         ROLLBACK,
@@ -77,9 +81,13 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
             for (FileMove planned : rollout.plan().files())
                 findMove(view, rollout, planned)
                         .filter(recorded::add)
-                        .ifPresent(move -> writes.add(
-                                new StoppedWrite(move.file(), Kind.ROLLOUT, move.before(), move.after(), origin)
-                                        .store()));
+                        .ifPresent(move -> writes.add(new StoppedWrite(
+                                        move.file(),
+                                        cause == StopCause.OVERRIDE ? Kind.OVERRIDDEN : Kind.ROLLOUT,
+                                        move.before(),
+                                        move.after(),
+                                        origin)
+                                .store()));
         }
         if (!view.store().compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY))
             writes.addAll(StoppedValues.planRecords(view, stopped, cause));
@@ -157,10 +165,11 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
     @Nullable Document parse(@Nullable StoredRelease release) {
         return release == null
                 ? null
-                : Document.storedOrBinary(
-                        file.file(),
-                        release.formatOf(file.file()),
-                        release.release().text(),
-                        NodeLimits.parsing());
+                : Objects.requireNonNullElse(release.tuned(), TunedValues.NONE)
+                        .removeFrom(Document.storedOrBinary(
+                                file.file(),
+                                release.formatOf(file.file()),
+                                release.release().text(),
+                                NodeLimits.parsing()));
     }
 }

@@ -114,6 +114,10 @@ public final class WritePipeline {
         return effects;
     }
 
+    public DeclaredValues declared() {
+        return declared;
+    }
+
     public RuleChecker rules() {
         return rules;
     }
@@ -434,7 +438,7 @@ public final class WritePipeline {
         return restored == null
                 ? List.of()
                 : snapshot.readRelease(snapshot.current())
-                        .listRedeclared(restored, edit.file().file(), NodeLimits.parsing());
+                        .describeRedeclared(restored, edit.file().file(), NodeLimits.parsing());
     }
 
     /** Fails unless a batch is valid and passes the gate. Does not wait for other writes. */

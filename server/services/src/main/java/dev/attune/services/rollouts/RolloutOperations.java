@@ -20,6 +20,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.RolloutControl;
+import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RestartPlan;
@@ -271,7 +272,10 @@ public final class RolloutOperations {
                     successor.environment(),
                     number,
                     new RolloutControl(
-                            RolloutControl.Kind.ABORT, successor.plan().author(), "overridden by another rollout"));
+                            RolloutControl.Kind.ABORT,
+                            successor.plan().author(),
+                            "overridden by another rollout",
+                            StopCause.OVERRIDE));
         } catch (AttuneException e) {
             // The rollout has ended, or is already rolling back.
             if (e.code() == ErrorCode.FAILED_PRECONDITION) return;

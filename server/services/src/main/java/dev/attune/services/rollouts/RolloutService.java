@@ -7,6 +7,7 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.instance.FleetView;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -139,7 +141,31 @@ public final class RolloutService {
             Principal caller, String environment, long number, RolloutControl.Kind kind, String message) {
         Rollout rollout = requireAllowed(caller, Verb.RELEASE, environment, number);
         checkCommand(caller, rollout.record(), kind);
-        return rollouts.command(environment, number, new RolloutControl(kind, caller.name(), message));
+        try {
+            return rollouts.command(environment, number, new RolloutControl(kind, caller.name(), message));
+        } catch (AttuneException e) {
+            if (kind != RolloutControl.Kind.ABORT || e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
+            long next =
+                    findSuccessor(caller, rollout.record()).orElseThrow(() -> e).number();
+            throw new AttuneException(
+                    e.code(),
+                    e.getMessage() + ". The later rollout " + next
+                            + " changes the same file, and may have the same values. To see it, run: attune rollout show "
+                            + environment + " " + next,
+                    e);
+        }
+    }
+
+    /** A pipeline replaces its rollout for each new commit, so the number that somebody saw may be outdated. */
+    private Optional<RolloutRecord> findSuccessor(Principal caller, RolloutRecord ended) {
+        Set<Coordinate> files =
+                ended.plan().files().stream().map(FileMove::file).collect(Collectors.toSet());
+        return rollouts.list(ended.environment()).records().stream()
+                .filter(each -> each.number() > ended.number() && !each.phase().isFailure())
+                .filter(each -> each.plan().files().stream().anyMatch(move -> files.contains(move.file())))
+                .filter(each -> each.plan().files().stream()
+                        .allMatch(move -> caller.rights().allows(Verb.READ, move.file())))
+                .findFirst();
     }
 
     /** See {@link RolloutOperations#checkAdvance}. */

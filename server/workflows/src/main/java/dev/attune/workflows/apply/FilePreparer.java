@@ -377,7 +377,7 @@ final class FilePreparer {
         Bytes next = file.state() == DriftState.DELETED ? null : file.content();
         List<String> overrides = ApiValues.orEmpty(file.desired().undoEmergency());
         var write = new StoppedEdits.Candidate(
-                file.file(), format, current, next, file.secrets().toAliases());
+                file.file(), format, current, next, file.secrets().toAliases(), file.declares());
         return stoppedEdits.check(write, overrides, () -> {
             List<CodedWarning> warnings = new ArrayList<>();
             // A stopped value is named first, because it is the likely cause of the rollback.
@@ -414,7 +414,8 @@ final class FilePreparer {
 
     /** Forgets the stopped values of a submitted file, and the emergency values that the source has too. */
     void endProtection(PreparedFile file) {
-        stoppedEdits.forget(file.file());
+        if (file.desired().base64() == null) stoppedEdits.forgetAfterDeletion(file.file());
+        else stoppedEdits.forget(file.file());
         StoppedValues values = stopped.get(file.file());
         if (values != null) values.forget(reads);
         EmergencyValues emergency = emergencies.get(file.file());

@@ -123,7 +123,7 @@ final class EditComparison {
         String name = edit.file().file();
         List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(parse(name, before), parse(name, after)));
         if (before.isPresent() && after.isPresent())
-            keys.addAll(before.get().listRedeclared(after.get(), name, NodeLimits.parsing()));
+            keys.addAll(before.get().describeRedeclared(after.get(), name, NodeLimits.parsing()));
         after.or(() -> before)
                 .ifPresent(any -> keys.addAll(KeyDiff.betweenProfiles(
                         name, any.formatOf(name), toContent(before), toContent(after), NodeLimits.parsing())));

@@ -51,6 +51,19 @@ final class QueuedRolloutTest extends VotingFixture {
         assertThat(ok("get " + file)).contains("routes[1]=x");
     }
 
+    @Test
+    void override_mayKeepValuesOfTheRolloutThatItStops_andALateAbortNamesIt() {
+        ok("cluster level 6");
+        connect("i1", new Pool());
+        connect("i2", new Pool());
+        String release = "release " + environment + " --set orders/app.properties:size=2";
+        ok(release + " --strategy staged --stage 1:3600");
+
+        ok(release + " --if-busy override --wait");
+
+        assertThat(exits(1, "rollout abort " + environment + " 1")).contains("The later rollout 2");
+    }
+
     /** Stages the first text with another size, queues the second, and lets the first finish. Returns the output of queueing. */
     private String queueBehind(String first, String second) throws Exception {
         put(file, BASE);

@@ -3,6 +3,7 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -100,5 +101,37 @@ final class StoppedEditsTest extends VotingFixture {
         assertThat(apply(2, "size=11\n", "")).contains("cannot be checked", "--undo-rollback app.properties");
         apply(0, "size=10\n", "");
         apply(0, "size=11\n", "");
+    }
+
+    @Test
+    void fileThatIsDeletedAndReturnsRenamed_keepsItsStoppedEdit() throws IOException {
+        ok("cluster level 6");
+        String folder = environment + "/orders/default/";
+        String job = "apply " + environment + " " + environment + " --prune";
+        write(folder + "other.properties", "a=1\n");
+        releaseAndUndo("size=10\nb=1\n", "size=99\nb=1\n", "");
+        Files.move(directory.resolve(folder + "app.properties"), directory.resolve(folder + "new.properties"));
+        assertThat(exits(2, job)).contains("size=99").doesNotContain("--exclude");
+
+        ok(job + " --exclude orders/default/new.properties");
+
+        assertThat(exits(2, job)).contains("size=99");
+    }
+
+    @Test
+    void joinedLines_areRecognized() throws IOException {
+        ok("cluster level 6");
+        String site = environment + "/orders/default/site.conf";
+        String job = "apply " + environment + " " + environment;
+        for (String host : List.of("live", "dead")) {
+            write(site, "location /a {\n    proxy_pass http://" + host + ";\n}\n");
+            ok(job);
+        }
+        ok("rollback " + site);
+
+        write(site, "location /a { proxy_pass http://dead; }\n");
+        assertThat(exits(2, job)).contains("proxy_pass http://dead");
+        write(site, "location /a { proxy_pass http://live; }\n");
+        ok(job);
     }
 }

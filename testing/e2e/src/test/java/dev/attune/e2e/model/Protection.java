@@ -16,13 +16,13 @@ final class Protection {
 
     /** A {@code set} protects its key even if that has the value already. Any other change of a key ends its protection. */
     void noteRelease(Write write) {
-        Content declared = write.before.declared();
-        protectedKeys.removeAll(
-                declared.diff(declared.with(write.values), App.ALL).keySet());
+        Set<Key> changed = write.declaredChanges(App.ALL).keySet();
+        protectedKeys.removeAll(changed);
         if (write.step.has(Flag.EMERGENCY) && !write.step.kind().rollsBack()) {
-            write.reverse(App.ALL).forEach((key, value) -> stopped.add(Map.entry(key, value)));
+            changed.forEach(
+                    key -> stopped.add(Map.entry(key, write.before.declared().get(key))));
             for (App app : write.apps)
-                if (write.reverse(Set.of(app)).isEmpty())
+                if (write.declaredChanges(Set.of(app)).isEmpty())
                     listSwaps(write, app).forEach(pair -> stoppedSwaps.add(List.of(pair.get(1), pair.get(0))));
             Map<Key, Integer> values = write.namedValues();
             protectedKeys.addAll(values.keySet());
@@ -36,10 +36,8 @@ final class Protection {
 
     /** The order of keys is stopped only if the write changed nothing else in the file. */
     void noteStop(Write write, App app) {
-        write.changes.forEach((key, value) -> {
-            if (key.app == app) stopped.add(Map.entry(key, value));
-        });
-        if (write.reverse(Set.of(app)).isEmpty()) stoppedSwaps.addAll(listSwaps(write, app));
+        write.declaredChanges(Set.of(app)).forEach((key, value) -> stopped.add(Map.entry(key, value)));
+        if (write.declaredChanges(Set.of(app)).isEmpty()) stoppedSwaps.addAll(listSwaps(write, app));
     }
 
     /** Returns the pairs of keys that a write has swapped, in their new order. */
@@ -59,7 +57,7 @@ final class Protection {
                 || ofSource.apps.stream()
                         .flatMap(app -> listSwaps(ofSource, app).stream())
                         .anyMatch(stoppedSwaps::contains)
-                || ofSource.changes.entrySet().stream().anyMatch(stopped::contains);
+                || ofSource.declaredChanges(App.ALL).entrySet().stream().anyMatch(stopped::contains);
     }
 
     /** Returns whether a source changes a key that has left a protected value and has got it again. */

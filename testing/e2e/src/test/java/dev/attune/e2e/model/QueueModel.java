@@ -1,8 +1,11 @@
 package dev.attune.e2e.model;
 
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The model of a rollout that waits for another one of its file. When it starts, it sets only the keys that its author changed. */
 final class QueueModel {
@@ -11,6 +14,7 @@ final class QueueModel {
     private final WriteModel writes;
     private final Layers layers;
     private Optional<Write> queued = Optional.empty();
+    private @Nullable Write awaited;
 
     QueueModel(WriteModel writes) {
         this.writes = writes;
@@ -27,6 +31,7 @@ final class QueueModel {
         write.state = Write.State.IN_PROGRESS;
         writes.history.add(write);
         queued = Optional.of(write);
+        awaited = layers.findRollout(write.step.app()).orElseThrow();
         return Outcome.ROLLING_OUT;
     }
 
@@ -38,7 +43,11 @@ final class QueueModel {
         if (waiting == null) return;
         queued = Optional.empty();
         Write started = writes.plan(waiting.step, waiting.apps, waiting.values, layers.stable());
-        if (started.apps.isEmpty()) {
+        boolean repeatsStop = Objects.requireNonNull(awaited).state == Write.State.ROLLED_BACK
+                && !Collections.disjoint(
+                        awaited.declaredChanges(App.ALL).entrySet(),
+                        started.declaredChanges(App.ALL).entrySet());
+        if (started.apps.isEmpty() || repeatsStop) {
             waiting.state = Write.State.REFUSED;
             return;
         }

@@ -70,13 +70,16 @@ final class Write {
         return declared;
     }
 
+    /** Returns the declared values that it changes in some files. */
+    Map<Key, Integer> declaredChanges(Set<App> in) {
+        return before.declared().diff(before.declared().with(declaredValues()), in);
+    }
+
     /** Returns the keys that get another value, or another declared value. */
     Set<Key> keys() {
         Set<Key> keys = EnumSet.noneOf(Key.class);
         keys.addAll(changes.keySet());
-        keys.addAll(before.declared()
-                .diff(before.declared().with(declaredValues()), App.ALL)
-                .keySet());
+        keys.addAll(declaredChanges(App.ALL).keySet());
         return keys;
     }
 

@@ -11,6 +11,7 @@ import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.PinnedValues;
 import dev.attune.services.policies.ManualOverride;
 import dev.attune.tuning.control.Setting;
@@ -43,9 +44,7 @@ record PinKeeper(TuningServices services, LeaderTerm leadership, AppPolicies app
             if (!app.view().level().enables(Behavior.PINS_HOLD_VALUES)) return false;
             transaction.put(stored, pin.holding(file, value).encode());
         } else {
-            if (!pin.pinned().isIn(file)
-                    || new PinnedValues(services.reads(), services.clock()::millis).holds(pin, file, key, value))
-                return false;
+            if (!pin.pinned().isIn(file) || holds(pin, file, key, value)) return false;
             transaction
                     .write(Operation.Delete.of(stored))
                     .write(services.audit()
@@ -56,6 +55,13 @@ record PinKeeper(TuningServices services, LeaderTerm leadership, AppPolicies app
                                     "the pinned value was replaced"));
         }
         return services.reads().run(transaction.txn()).succeeded();
+    }
+
+    /** The automatic pin also ends if its write is undone, although the tuned value is the same. */
+    private boolean holds(ManualOverride pin, Coordinate file, String key, String value) {
+        boolean undone =
+                pin.why().equals(ManualOverride.BY_HAND) && DeclaredValues.isRestored(services.reads(), file, key);
+        return !undone && new PinnedValues(services.reads(), services.clock()::millis).holds(pin, file, key, value);
     }
 
     /** Returns nothing while a write or a rollout may still change the value. */

@@ -378,6 +378,25 @@ class TunedDeploymentTest {
         assertThat(findDeclared()).isEqualTo("150");
     }
 
+    @Test
+    void undoneSet_leavesNoPin() {
+        fixture.files
+                .publisher()
+                .set(
+                        TuningFixture.ANA,
+                        TuningFixture.FILE,
+                        "queue.size",
+                        laterLevel == 6 ? "150" : "99",
+                        WriteOptions.because(""));
+        fixture.steps(host, 4);
+        assertThat(fixture.holds.pins(TuningFixture.ANA, "prod", "orders")).isNotEmpty();
+
+        rollBack(2);
+        fixture.steps(host, 4);
+
+        assertThat(fixture.holds.pins(TuningFixture.ANA, "prod", "orders")).isEmpty();
+    }
+
     private String findDeclared() {
         return DeclaredValues.findDeclared(fixture.reads, TuningFixture.FILE, "queue.size", "150");
     }

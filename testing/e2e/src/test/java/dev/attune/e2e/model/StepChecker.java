@@ -50,14 +50,18 @@ final class StepChecker {
                 : Optional.of("declared: pool=" + actual + " (expected: " + expected + ")");
     }
 
-    /** The product chooses the canary, but must choose one that really gets the values. */
+    /** The product chooses the canary, but must choose one in each application that really gets the values. */
     private Optional<String> checkCanaries() {
         for (Write rollout : model.layers.rollouts)
-            if (rollout.audience.size() != 1
+            if (!rollout.audience.stream()
+                            .map(canary -> canary.app)
+                            .sorted()
+                            .toList()
+                            .equals(rollout.apps.stream().sorted().toList())
                     || !rollout.audience.stream()
                             .allMatch(canary -> model.layers.contentOf(canary).has(rollout.changes)))
-                return Optional.of(
-                        "canaries: " + rollout.audience + " (expected: one that gets " + rollout.changes + ")");
+                return Optional.of("canaries: " + rollout.audience + " (expected: one in each application that gets "
+                        + rollout.changes + ")");
         return Optional.empty();
     }
 

@@ -147,8 +147,13 @@ record HttpGuardEvaluator(
         if (found == null) return reportMissingData(guard);
         double allowed = StrictMath.log1p(guard.margin());
         double relative = StrictMath.expm1(found.shift());
+        String predicted = describeDuration(
+                found.selectCompared(own).stream().map(InstanceShift.Observed::after), unitSeconds / (1 + relative));
+        String reference = found.hasHistory() && !baseline.isEmpty()
+                ? "the " + predicted + " that the baseline and the canaries' history predict"
+                : nameReference(false);
         String measured = GroupFigures.append(
-                describe(what, relative, guard, found.hasHistory()),
+                describe(what, relative, guard, reference),
                 describeDuration(found.selectCompared(own).stream().map(InstanceShift.Observed::after), unitSeconds),
                 describeDuration(
                         baseline.isEmpty()
@@ -264,7 +269,7 @@ record HttpGuardEvaluator(
                                 + " (4xx responses do not count)");
         double relative = all.actual / all.expected - 1;
         double least = (1 - guard.margin()) * all.expected;
-        String measured = describe("the rate of requests", relative, guard, all.hasHistory) + ": "
+        String measured = describe("the rate of requests", relative, guard, nameReference(all.hasHistory)) + ": "
                 + Math.round(all.actual) + " completed, " + Math.round(all.expected) + " expected";
         if (all.actual >= least) return verdict(guard, Verdict.OK, relative, measured);
         // Without a history the instances may always have had unequal shares, and without a baseline the load may have
@@ -370,10 +375,13 @@ record HttpGuardEvaluator(
                 .toArray();
     }
 
-    private String describe(String what, double relative, Guard guard, boolean history) {
-        String reference = baseline.isEmpty()
+    private String nameReference(boolean history) {
+        return baseline.isEmpty()
                 ? "the time before"
                 : history ? "the baseline, allowing for their usual difference" : "the baseline";
+    }
+
+    private static String describe(String what, double relative, Guard guard, String reference) {
         return String.format(
                 Locale.ROOT,
                 "%s is %+d%% compared with %s (margin: %.0f%%)",

@@ -93,13 +93,29 @@ final class PeriodComparison {
         RouteMargins.Margin margin = margins.of(route);
         Figures found =
                 switch (symptom) {
-                    case FAILS -> compareShares(symptom, route, margin.share());
+                    case FAILS -> compareFailures(route, margin.share());
                     case REJECTS -> findReplaced(symptom, route, margin.share());
                     case REDIRECTS -> findReplaced(symptom, route, route.equals(Traffic.ALL) ? HALF / 2 : HALF);
                     case VANISHES -> findVanished(route);
                     case SLOWS -> compareDurations(route, margin);
                 };
         return found.score() > 0 ? found : Figures.NONE;
+    }
+
+    /** Returns whether a route has several 5xx responses, which are most of the canaries', while it has none on the baseline. */
+    boolean failsAlone(String route) {
+        return hasBaseline
+                && other.get(route).failed() == 0
+                && countExcess(Symptom.FAILS, route)
+                        > Math.max(1, HALF * own.total().failed());
+    }
+
+    /** Stray errors would spread over the routes. So a few on one route justify a wait, until they are well within the margin. */
+    private Figures compareFailures(String route, double margin) {
+        Figures found = compareShares(Symptom.FAILS, route, margin);
+        if (found.score() >= SUSPICIOUS || !failsAlone(route)) return found;
+        Figures near = compareShares(Symptom.FAILS, route, HALF * margin);
+        return near.score() > 0 ? near.withScore(SUSPICIOUS) : found;
     }
 
     private Figures compareShares(Symptom symptom, String route, double margin) {

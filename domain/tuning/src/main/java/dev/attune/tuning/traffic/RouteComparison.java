@@ -66,8 +66,10 @@ final class RouteComparison {
                 long lasting = holds.stream().filter(each -> each).count();
                 boolean certain = figures.score() >= PeriodComparison.PROVEN;
                 boolean isLatest = window.steps == windows.get(0).steps;
-                // A rare route may have had no request in the last third.
-                boolean current = holds.get(0) || window.thirds.get(0).lacksSuccess(route);
+                // A rare route may have had no request, or by chance no error, in the last third.
+                boolean current = holds.get(0)
+                        || window.thirds.get(0).lacksSuccess(route)
+                        || (symptom == Symptom.FAILS && !certain && window.whole.failsAlone(route));
                 if (current || (isLatest && certain))
                     found.add(new RouteFinding(
                             symptom,

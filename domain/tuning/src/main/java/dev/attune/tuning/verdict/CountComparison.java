@@ -171,6 +171,8 @@ public final class CountComparison {
         Count own = canary.without(omitted).sum();
         Count other = hasBaseline ? baseline.without(omitted).sum() : before;
         String reason = GroupFigures.append(finding, describe(own), describe(other), hasBaseline);
+        if (mayPredateChange(canary.without(omitted)))
+            reason += "; the canaries' events are all in their first report, and may predate the change";
         return new GuardVerdict(
                 evidence.guard().name(),
                 verdict,
@@ -180,6 +182,15 @@ public final class CountComparison {
                 test.logLikelihoodRatio(),
                 (int) own.events(),
                 omitted.isEmpty() ? reason : reason + ", not counting the time of the baseline's incidents");
+    }
+
+    /** A report covers the time since the previous one, so the first includes events of the old release. */
+    private boolean mayPredateChange(CountSeries own) {
+        double events = own.sum().events();
+        return hasBaseline
+                && events > 0
+                && before.rate() > own.sum().rate()
+                && own.points().get(0).events() == events;
     }
 
     private static String describe(Count count) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The outcome and the words of single stages. {@link RouteScenariosTest} measures how reliable they are. */
 class StageReviewTest {
     private static final String PAY = "POST /orders";
+    private static final String REPORT = "GET /report";
 
     private static SimulatedShop open(Consumer<ShopSecond> effect) {
         return new SimulatedShop(
@@ -19,6 +20,65 @@ class StageReviewTest {
 
     private static SimulatedShop release(Consumer<ShopSecond> effect) {
         return open(x -> x.when(x.hasRelease, () -> effect.accept(x)));
+    }
+
+    /** Has 3 requests a second on each instance, of which 4% are reports that take 0.3 or 1.2 seconds. */
+    private static SimulatedShop openQuiet(int seed, Consumer<ShopSecond> effect) {
+        Consumer<ShopSecond> reports = x -> {
+            x.add(REPORT, 200, 0.028, 0.3);
+            x.add(REPORT, 200, 0.012, 1.2);
+        };
+        return new SimulatedShop(
+                new RouteScenario("", 3, reports.andThen(effect)),
+                new SimulatedShop.Size(3, 3, 0),
+                new SplittableRandom(seed));
+    }
+
+    private static String findReason(StageReview review, String guard) {
+        return review.stage().tiles().stream()
+                .filter(each -> each.guard().equals(guard))
+                .findFirst()
+                .orElseThrow()
+                .reason();
+    }
+
+    @Test
+    void fewErrorsOnOneRareRoute_keepTheStageWaiting_untilTheyAreProven() {
+        // In these runs, the first three minutes have only three errors.
+        for (int seed : new int[] {15, 33, 40, 56}) {
+            SimulatedShop shop = openQuiet(seed, x -> x.when(x.hasRelease, () -> x.answer(REPORT, 500, 0.3)));
+
+            assertThat(shop.runUntil(180, true).stage().reason())
+                    .contains("GET /report get 5xx responses", "not certain yet");
+            assertThat(shop.runUntil(1_800, true).stage().verdict()).isEqualTo(Verdict.REGRESSION);
+        }
+    }
+
+    @Test
+    void fewErrorsOnOneRareRoute_passIfTheyDoNotRecur() {
+        SimulatedShop shop = openQuiet(15, x -> x.when(x.hasRelease && x.time < 180, () -> x.answer(REPORT, 500, 0.3)));
+
+        assertThat(shop.runUntil(180, true).stage().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(shop.runUntil(900, true).stage().verdict()).isEqualTo(Verdict.OK);
+    }
+
+    @Test
+    void latencyOfACanaryThatWasSlower_namesTheFigureBehindItsPercentage() {
+        StageReview review = open(x -> x.when(x.instance == 0 && !x.hasRelease, () -> x.slow("", 1.7)))
+                .runUntil(180, true);
+
+        assertThat(findReason(review, "latency"))
+                .contains("is -37% compared with the 90.2 ms", "56.4 ms on the canaries, 54.7 ms on the baseline");
+    }
+
+    @Test
+    void errorsInTheFirstReportOfARepair_areSaidToPredateIt() {
+        StageReview review =
+                open(x -> x.when(!x.hasRelease, () -> x.answer("", 500, 0.2))).runUntil(180, true);
+
+        assertThat(findReason(review, "errors")).endsWith("may predate the change");
+        assertThat(findReason(open(x -> x.answer("", 500, 0.2)).runUntil(180, true), "errors"))
+                .endsWith("on the baseline");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.attune.services.outcomes.ReleaseOutcomes;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -111,33 +112,35 @@ final class FileRollbacks {
         Optional<StoredRelease> result = read(rollback.edit.after());
         if (write.isEmpty() || result.isEmpty()) return false;
         Optional<StoredRelease> earlier = read(before);
-        boolean declarationStays = earlier.filter(each ->
-                        each.compareTuning(write.get()).overlaps(write.get().compareTuning(result.get())))
-                .isEmpty();
-        String restored = result.get().release().sha256();
-        if (declarationStays && write.get().release().sha256().equals(restored)) return true;
-        if (earlier.isPresent() && earlier.get().release().sha256().equals(restored)) return false;
+        if (isSame(write.get(), result.get())) return true;
+        if (earlier.isPresent() && isSame(earlier.get(), result.get())) return false;
 
         Map<String, String> values = parse(result.get());
         List<KeyDiff.Entry> written = KeyDiff.between(earlier.map(this::parse).orElse(Map.of()), parse(write.get()));
         List<KeyDiff.Entry> kept = written.stream()
                 .filter(each -> Objects.equals(each.after(), values.get(each.key())))
                 .toList();
-        boolean hasValues = !written.isEmpty()
-                || earlier.filter(each -> !each.compareTuning(write.get()).isEmpty())
-                        .isPresent();
-        return (hasValues && declarationStays && kept.size() == written.size())
+        return (!kept.isEmpty() && kept.size() == written.size())
                 || kept.stream()
                         .anyMatch(each -> each.after() != null && each.after().contains(SecretSyntax.ENCRYPTED_START));
     }
 
+    private static boolean isSame(StoredRelease one, StoredRelease other) {
+        return one.release().sha256().equals(other.release().sha256())
+                && one.compareTuning(other).isEmpty();
+    }
+
+    /** A tuned value is joined with its declared one, because a write can change either. */
     private Map<String, String> parse(StoredRelease stored) {
-        return ProfileKeys.read(
+        Map<String, String> values = new HashMap<>(ProfileKeys.read(
                         file.file(),
                         stored.formatOf(file.file()),
                         stored.release().text(),
                         NodeLimits.parsing())
-                .orElse(Map.of());
+                .orElse(Map.of()));
+        if (stored.tuned() != null)
+            stored.tuned().listHidden().forEach((key, declared) -> values.merge(key, "\n" + declared, String::concat));
+        return values;
     }
 
     private Optional<StoredRelease> read(long release) {

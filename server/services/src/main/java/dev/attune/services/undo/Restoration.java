@@ -72,8 +72,10 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
             changed = changed.intersect(KeySet.between(written, now));
         KeySet unlike = KeySet.between(byDeclared ? declared.parseDeclared(before) : old, untuned);
         KeySet disputed = changed.isWholeFile() && !unlike.isEmpty() ? changed : changed.intersect(unlike);
-        // A merge of lines cannot see a declared value below a tuned one.
-        if (disputed.overlaps(declared.compare(before, after).union(declared.compare(after, current))))
+        // Only lists and texts are merged by lines, which cannot see a declared value below a tuned one.
+        KeySet single = disputed.without(disputed.retainLists(old)).without(disputed.retainLists(written));
+        if (!single.isEmpty()
+                || disputed.overlaps(declared.compare(before, after).union(declared.compare(after, current))))
             throw refuse("a later write has changed " + disputed);
         KeySet remaining = keys.without(changed).union(disputed);
         if (remaining.isEmpty() && !keys.isEmpty()) return Optional.empty();

@@ -3,78 +3,76 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.client.config.Config;
-import java.time.Duration;
-import java.util.List;
+import dev.attune.harness.process.ProcessResult;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A whole file that is queued behind a rollout whose values it lacks. */
+/** With {@code --if-busy queue}, an edit keeps the keys of the rollouts before it. */
 final class QueuedRolloutTest extends VotingFixture {
-    private static final String BASE = "size=1\nroutes[0]=a\nroutes[1]=b\nroutes[2]=c\nroutes[3]=d\ntheme=light\n";
+    @BeforeEach
+    void startStagedRollout() {
+        put(file, "size=1\nmode=old\n");
+        var instance = connect("i1", new Pool());
+        ok(release("mode=new") + " --strategy staged --stage 1:3600");
+        await().forever().until(() -> instance.getString("mode", "").equals("new"));
+    }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 6})
-    void otherKey_isKeptFromLevel6_andTheHistoryIsTrue(int level) throws Exception {
-        ok("cluster level " + level);
+    @CsvSource({"change, advance, new", "change, abort, old", "release, advance, new", "promote, advance, new"})
+    void edit_keepsTheOutcomeOfTheRolloutBeforeIt(String command, String end, String mode) {
+        var queued = queue(
+                switch (command) {
+                    case "change" -> "change release " + environment + " " + createChange("size=2");
+                    case "release" -> release("size=2");
+                    default -> {
+                        put("from-" + file, "size=2\n");
+                        yield "promote from-" + environment + " " + environment;
+                    }
+                });
 
-        String queued = queueBehind(BASE, BASE.replace("light", "dark"));
+        ok("rollout " + end + " " + environment + " 1");
 
-        ok("rollout watch " + environment + " 2");
-        assertThat(queued.contains("will revert size")).isEqualTo(level == 5);
-        assertThat(ok("get " + file)).contains(level == 5 ? "size=1" : "size=2", "theme=dark");
-        assertThat(ok("history " + environment + "/orders").contains("size: 2 -> 1"))
-                .isEqualTo(level == 5);
-        ok("rollback " + file);
-        assertThat(ok("get " + file)).contains("size=2", "theme=light");
+        assertThat(queued.join().text()).contains("rollout 2 released");
+        assertThat(ok("get " + file)).contains("size=2", "mode=" + mode);
     }
 
     @Test
-    void otherElementOfAList_isKept() throws Exception {
-        ok("cluster level 6");
+    void changeOfTheSameKey_conflicts() {
+        var queued = queue("change release " + environment + " " + createChange("mode=next"));
 
-        queueBehind(BASE.replace("=a", "=x"), BASE.replace("=d", "=y"));
-
-        ok("rollout watch " + environment + " 2");
-        assertThat(ok("get " + file)).contains("routes[0]=x", "routes[3]=y");
-    }
-
-    @Test
-    void sameElement_abortsTheQueuedRollout() throws Exception {
-        ok("cluster level 6");
-
-        queueBehind(BASE.replace("=b", "=x"), BASE.replace("=b", "=y"));
-
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(ok("rollout show " + environment + " 2"))
-                .contains("changed the same lines of routes"));
-        assertThat(ok("get " + file)).contains("routes[1]=x");
-    }
-
-    @Test
-    void override_mayKeepValuesOfTheRolloutThatItStops_andALateAbortNamesIt() {
-        ok("cluster level 6");
-        connect("i1", new Pool());
-        connect("i2", new Pool());
-        String release = "release " + environment + " --set orders/app.properties:size=2";
-        ok(release + " --strategy staged --stage 1:3600");
-
-        ok(release + " --if-busy override --wait");
-
-        assertThat(exits(1, "rollout abort " + environment + " 1")).contains("The later rollout 2");
-    }
-
-    /** Stages the first text with another size, queues the second, and lets the first finish. Returns the output of queueing. */
-    private String queueBehind(String first, String second) throws Exception {
-        put(file, BASE);
-        write("first.properties", first.replace("size=1", "size=2"));
-        write("second.properties", second);
-        List<Config> fleet = List.of(connect("i1", new Pool()), connect("i2", new Pool()));
-        String release = "release " + environment + " --put orders/app.properties=";
-        ok(release + "first.properties --strategy staged --stage 1:3600");
-        await().atMost(Duration.ofMinutes(1)).until(() -> fleet.stream().anyMatch(each -> each.getInt("size", 0) == 2));
-        String output = ok(release + "second.properties --if-busy queue");
         ok("rollout advance " + environment + " 1");
-        return output;
+
+        assertThat(queued.join().code()).as(queued.join().text()).isEqualTo(4);
+        assertThat(ok("get " + file)).contains("mode=new");
+    }
+
+    @Test
+    void belowLevel5_theCommandWarnsAndReturnsAtOnce() {
+        ok("cluster level 4");
+        try {
+            assertThat(ok(release("size=2") + " --if-busy queue"))
+                    .contains("lacks the values of rollout 1", "rollout 2");
+        } finally {
+            ok("cluster level 6");
+        }
+    }
+
+    private CompletableFuture<ProcessResult> queue(String command) {
+        return node.cli()
+                .runUntilItSays(
+                        "rollout",
+                        (command + " --strategy atomic --deadline 120 --if-busy queue --wait").split(" ", -1));
+    }
+
+    private String release(String edit) {
+        return "release " + environment + " --set orders/app.properties:" + edit;
+    }
+
+    private String createChange(String edit) {
+        ok("change create " + environment + " --submit --set orders/app.properties:" + edit);
+        return changes(environment, "APPROVED").get(0);
     }
 }

@@ -117,6 +117,7 @@ public final class WriteDecision {
         FleetTally tally = sum();
         seen.addAll(tally.agreed().keySet());
         seen.addAll(tally.listApplications(any -> true));
+        tallies.values().forEach(each -> seen.addAll(each.left()));
         Optional<String> objection = tally.findObjection();
         if (objection.isPresent())
             return conclude(voted == null ? Kind.REFUSE : Kind.ROLL_BACK, objection.get(), tally);

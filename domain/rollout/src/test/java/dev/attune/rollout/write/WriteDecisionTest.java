@@ -112,6 +112,23 @@ final class WriteDecisionTest {
     }
 
     @Test
+    void onlyVoterThatLeavesBeforeTheFirstTally_isNotTakenForAnEmptyFleet() {
+        ask(here, "orders/a");
+        here.departed("orders/a");
+
+        assertThat(decide(0)).isEqualTo("PUBLISH no instance has checked the release");
+    }
+
+    @Test
+    void voterThatLeavesBesideAnother_causesNoWarning() {
+        ask(here, "orders/a", "orders/b");
+        here.departed("orders/a");
+        say(here, "orders/b", ACCEPTED);
+
+        assertThat(decide(0)).isEqualTo("PUBLISH");
+    }
+
+    @Test
     void applicationThatHasLeft_isNamed_andItsRolloutDoesNotWaitForIt() {
         publish("orders/a", "billing/b");
         here.departed("billing/b");

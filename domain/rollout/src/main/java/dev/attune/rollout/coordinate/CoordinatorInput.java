@@ -5,6 +5,7 @@ import dev.attune.rollout.record.VerdictRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param waits see {@link dev.attune.rollout.record.ActiveRollouts#waits}
  * @param verdict the latest verdict of the guards; null if there is none
  * @param atSwitch see {@link FleetCensus#findAtSwitch}; null until they are known
+ * @param replacing see {@link FleetCensus#listReplacing}
  */
 public record CoordinatorInput(
         SortedSet<InstanceRef> concerned,
@@ -34,6 +36,7 @@ public record CoordinatorInput(
         @Nullable VerdictRecord verdict,
         Timers timers,
         @Nullable SortedSet<InstanceRef> atSwitch,
+        Set<String> replacing,
         ClusterRules rules) {
     /**
      * The times that {@link Presence} measures within a step.
@@ -67,6 +70,7 @@ public record CoordinatorInput(
                 verdict,
                 new Timers(Map.of(), elapsedMillis, elapsedMillis),
                 Collections.emptySortedSet(),
+                Set.of(),
                 ClusterRules.NEWEST);
     }
 
@@ -74,6 +78,7 @@ public record CoordinatorInput(
         concerned = Collections.unmodifiableSortedSet(new TreeSet<>(concerned));
         absentMillis = Collections.unmodifiableMap(new TreeMap<>(absentMillis));
         files = List.copyOf(files);
+        replacing = Set.copyOf(replacing);
         if (elapsedMillis < 0)
             throw new IllegalArgumentException("elapsedMillis: " + elapsedMillis + " (expected: >= 0)");
     }

@@ -7,6 +7,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetCause;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,24 +31,29 @@ public final class FleetCensus {
     private long atSwitchRevision;
     private SortedSet<InstanceRef> latest = new TreeSet<>();
     private long latestRevision;
+    private Set<InstanceRef> departed = Set.of();
 
     /**
      * One round of queries.
      *
      * @param responses the instances of each node that responded
      * @param pending the nodes that may have further instances
+     * @param departed the instances that were told to stop so recently that their replacements may not have connected
      */
-    public record Poll(Map<String, List<InstanceRef>> responses, Set<String> pending) {
+    public record Poll(Map<String, List<InstanceRef>> responses, Set<String> pending, Set<InstanceRef> departed) {
+        public Poll(Map<String, List<InstanceRef>> responses, Set<String> pending) {
+            this(responses, pending, Set.of());
+        }
         /**
          * Returns the poll that a strategy needs. An immediate or checked rollout may be an emergency, so it waits for no unreachable
          * node. A checked one does wait for a node that has just restarted, whose instances are reconnecting.
          */
         public Poll forStrategy(Strategy strategy) {
-            if (strategy instanceof Strategy.Immediate) return new Poll(responses, Set.of());
+            if (strategy instanceof Strategy.Immediate) return new Poll(responses, Set.of(), departed);
             if (!(strategy instanceof Strategy.Checked)) return this;
             Set<String> restarted = new TreeSet<>(pending);
             restarted.retainAll(responses.keySet());
-            return new Poll(responses, restarted);
+            return new Poll(responses, restarted, departed);
         }
 
         /** Returns the abort of a rollout that has waited too long for the pending nodes. */
@@ -101,6 +107,7 @@ public final class FleetCensus {
      * @param revision the store revision at which the poll began
      */
     public void recordVoters(Rollout rollout, Poll poll, long revision) {
+        recordDepartures(poll);
         latest = poll.findNewcomers(rollout, revision);
         latestRevision = revision;
         if (!needsPoll(rollout) || revision < rollout.recordRevision()) return;
@@ -109,6 +116,25 @@ public final class FleetCensus {
         if (!needed.pending.isEmpty()) return;
         atSwitch = new TreeSet<>(latest);
         atSwitchRevision = revision;
+    }
+
+    /** Records only the departures of a poll of the voting instances. The first restart can be due before {@link #recordVoters} has had one. */
+    public void recordDepartures(Poll poll) {
+        departed = poll.departed;
+    }
+
+    /** Returns the applications that have lost an instance whose replacement may be on its way. */
+    public Set<String> listReplacing(Rollout rollout) {
+        Set<String> applications = new TreeSet<>();
+        for (InstanceRef each : departed) {
+            Target target = rollout.targets().get(each);
+            if (target == null || target.progress().dropped()) applications.add(each.application());
+        }
+        rollout.targets().forEach((instance, target) -> {
+            if (target.revision() > latestRevision && target.progress().cause() == TargetCause.LEFT)
+                applications.add(instance.application());
+        });
+        return applications;
     }
 
     /** Returns the newcomers of the latest poll that are not enrolled yet. */

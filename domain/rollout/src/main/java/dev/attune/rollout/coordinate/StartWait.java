@@ -33,6 +33,8 @@ final class StartWait {
                 || !plan.isRequested()
                 || rollout.record().phase().isUndo()
                 || input.timers().idleMillis() >= plan.timeoutMillis()) return;
+        // A replacement has no name until it connects.
+        for (String each : input.replacing()) starting.put(each, new ArrayList<>());
         rollout.targets().forEach((instance, target) -> {
             InstanceProgress progress = target.progress();
             if (progress.state().isRefusal()

@@ -82,6 +82,7 @@ final class Scene {
                 verdict,
                 new CoordinatorInput.Timers(restarting, elapsed - votedAt, elapsed),
                 census.findAtSwitch(rollout()),
+                census.listReplacing(rollout()),
                 rules);
     }
 

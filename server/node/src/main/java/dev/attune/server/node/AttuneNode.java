@@ -185,7 +185,8 @@ public final class AttuneNode implements AutoCloseable {
                 core,
                 transport,
                 addresses,
-                new Instances(options.id().value(), clock, core.host().memory()));
+                new Instances(options.id().value(), clock, core.host().memory()),
+                clock);
         problems = new ProblemWiring(core, transport, instanceWiring.directory().local(), access.refused(), clock);
         restoredClients = new RestoredClusterClients(core.host()::read, System::nanoTime);
         LiveStreams streams = access.createStreams();

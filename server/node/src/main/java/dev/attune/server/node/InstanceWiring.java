@@ -7,11 +7,13 @@ import dev.attune.consensus.Membership;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.services.crashes.CrashDetector;
 import dev.attune.services.crashes.LostConnections;
+import dev.attune.services.crashes.RecentDepartures;
 import dev.attune.services.instances.InstanceAnnouncer;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePeers;
@@ -43,6 +45,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     private static final int LOSS_SERVICE = 37;
     private static final int CENSUS_SERVICE = 38;
     private static final int STOP_SERVICE = 39;
+    private static final int DEPARTURE_SERVICE = 41;
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
     private static final long TICK_MILLIS = 200;
     private static final long WITHDRAW_MILLIS = 1_000;
@@ -54,10 +57,12 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     private final InstanceAnnouncer announcer;
     private final LocalVoters voters;
     private final VoterCensus census;
+    private final LostConnections lost;
+    private final RecentDepartures departures;
     private volatile boolean stopped;
     private volatile boolean withdrawn;
 
-    InstanceWiring(NodeCore core, PeerTransport transport, AddressTable addresses, Instances local) {
+    InstanceWiring(NodeCore core, PeerTransport transport, AddressTable addresses, Instances local, Clock clock) {
         this.core = core;
         this.transport = transport;
         this.addresses = addresses;
@@ -82,6 +87,13 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
                 core.threads().readers(),
                 System::nanoTime);
         startCensus();
+        lost = new LostConnections(clock);
+        departures = new RecentDepartures(lost, (node, request) -> call(node, DEPARTURE_SERVICE, request));
+        transport.serve(
+                DEPARTURE_SERVICE,
+                (from, message) -> CompletableFuture.supplyAsync(
+                        () -> departures.respond(Bytes.wrap(message)).unsafeArray(),
+                        core.threads().workers()));
         core.setInstanceCounter(local::connected);
         transport.serve(
                 SERVICE,
@@ -108,7 +120,6 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
 
     /** Starts to watch for crashes among the subscriptions that register with the result. */
     Voters detectCrashes(Voters next, BooleanSupplier handshakesFailing, Clock clock) {
-        LostConnections lost = new LostConnections(clock);
         transport.serve(
                 LOSS_SERVICE,
                 (from, message) -> CompletableFuture.supplyAsync(
@@ -140,6 +151,13 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     @Override
     public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
         return directory.readRoster(scope).thenApply(census::complete);
+    }
+
+    @Override
+    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment, Set<String> nodes) {
+        return departures.list(
+                environment,
+                listOthers().keySet().stream().filter(nodes::contains).toList());
     }
 
     @Override

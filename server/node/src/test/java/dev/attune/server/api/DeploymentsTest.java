@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.rollout.record.CohortOrder;
 import dev.attune.rollout.record.InstanceRef;
@@ -69,6 +71,23 @@ final class DeploymentsTest extends OrdersOnNode {
         void fail() {
             config.reportStartFailure(new ConnectException("no database on port " + port));
             client.close();
+        }
+    }
+
+    /** Only a process of its own can get a signal. */
+    static final class EvictedPod {
+        private EvictedPod() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            AttuneClient.builder()
+                    .endpoints(arguments[0])
+                    .token(arguments[1])
+                    .snapshotDirectory(null)
+                    .startTimeout(Duration.ofSeconds(60))
+                    .build()
+                    .config(InstanceSpec.of("b", "drained", "orders"));
+            System.out.println("ready");
+            Thread.currentThread().join();
         }
     }
 
@@ -160,6 +179,29 @@ final class DeploymentsTest extends OrdersOnNode {
         assertThat(events)
                 .map(each -> each.substring(2))
                 .containsExactly("serves 1", "serves 1", "stops", "serves 2", "stops", "serves 2");
+    }
+
+    @Test
+    void lastPodThatServes_waitsForAReplacementThatHasNotConnected() throws Exception {
+        put("drained", "a.yaml", "port: 1");
+        new Pod("drained", "a").serve();
+        try (RunningProcess evicted = ProcessLauncher.java(EvictedPod.class, 64)
+                .arguments("127.0.0.1:" + node().port(), node().administrator())
+                .start()) {
+            evicted.awaitLine("ready", Duration.ofSeconds(60));
+            evicted.signal("TERM");
+            evicted.awaitExit(Duration.ofSeconds(60));
+        }
+
+        release("drained", "'restart':{}");
+        await().until(() -> events.size() > 1 || listInstances("drained").contains("RESTART_PENDING"));
+
+        Pod replacement = new Pod("drained", "c");
+        await().until(() -> events.size() > 1 || listInstances("drained").contains("\"c\""));
+        replacement.serve();
+
+        assertThat(ended("drained", 1).get("phase").asText()).isEqualTo("COMMITTED");
+        assertThat(events).containsSubsequence("c serves 1", "a stops", "a serves 2", "c stops", "c serves 2");
     }
 
     @ParameterizedTest

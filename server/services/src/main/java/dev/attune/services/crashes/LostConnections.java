@@ -8,6 +8,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.agent.ClientTraits;
+import dev.attune.rollout.record.InstanceRef;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.subscribe.SubscriptionService;
 import java.time.Clock;
@@ -104,6 +105,17 @@ public final class LostConnections {
         return departures.stream()
                 .filter(each -> each.getKey().equals(application))
                 .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Returns the instances that were told to stop within a time. A job that has ended by itself is not among them. */
+    synchronized List<InstanceRef> listStopped(String environment, long withinMillis) {
+        long since = clock.millis() - withinMillis;
+        return departures.stream()
+                .filter(each -> each.getKey().environment().equals(environment)
+                        && !each.getValue().exited
+                        && each.getValue().lostMillis > since)
+                .map(each -> new InstanceRef(each.getKey().application(), each.getValue().instance))
                 .toList();
     }
 

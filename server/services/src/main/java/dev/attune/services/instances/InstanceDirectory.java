@@ -16,6 +16,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
+import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.ReadLevel;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -107,6 +109,11 @@ public final class InstanceDirectory {
     public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
         return AnnouncedNodes.read(keyspace, scope, ReadLevel.STALE)
                 .thenApply(announced -> announced.toRoster(local.node(), peers.listOthers()));
+    }
+
+    /** See {@link InstancePeers#listDeparted}. */
+    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment, Set<String> nodes) {
+        return peers.listDeparted(environment, nodes);
     }
 
     /** Returns the instances of an application on all nodes. */

@@ -3,7 +3,9 @@ package dev.attune.services.instances;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.rollout.record.InstanceRef;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The other nodes, as {@link InstanceDirectory} reaches them. Thread-safe; never blocks. */
@@ -26,4 +28,9 @@ public interface InstancePeers {
 
     /** Calls {@link InstanceDirectory#respond} on a node. Fails if the node does not respond in time. */
     CompletableFuture<Bytes> call(String node, Bytes request);
+
+    /** Returns the instances of an environment that were recently told to stop, on this node and on those of the given ones that respond. */
+    default CompletableFuture<Set<InstanceRef>> listDeparted(String environment, Set<String> nodes) {
+        return CompletableFuture.completedFuture(Set.of());
+    }
 }

@@ -65,7 +65,13 @@ final class Enrolment {
 
     /** Polls the affected instances that understand directives. They become the targets. */
     CompletableFuture<FleetView<FleetCensus.Poll>> pollVoters(RolloutRecord record) {
-        return queryAffected(record).thenApply(view -> toPoll(view, ids -> toRefs(ids.voting())));
+        var voters = queryAffected(record).thenApply(view -> toPoll(view, ids -> toRefs(ids.voting())));
+        if (!record.plan().restarts().isRequested()) return voters;
+        // In this order, an instance that stops between the two queries is in both results instead of none.
+        return voters.thenCompose(view -> directory
+                .listDeparted(record.environment(), view.value().responses().keySet())
+                .thenApply(departed ->
+                        view.map(poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), departed))));
     }
 
     /** Polls all instances of an environment. */

@@ -197,6 +197,7 @@ final class RolloutController {
                     .ifPresent(abort -> execute(rollout.copy(), abort, state));
         } else if (hasRoomForTargets(targets.size() - rollout.targets().size())) {
             state.affected = targets;
+            state.census.recordDepartures(poll);
             state.update(view);
             state.omitted = state.unreachable;
         } else {
@@ -245,6 +246,7 @@ final class RolloutController {
                 rollouts.verdict(id),
                 timers,
                 state.census.findAtSwitch(rollout),
+                state.census.listReplacing(rollout),
                 rules);
     }
 

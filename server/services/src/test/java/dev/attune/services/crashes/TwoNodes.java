@@ -14,9 +14,11 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.rollout.agent.ClientTraits;
+import dev.attune.rollout.record.InstanceRef;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstancePeers;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.instances.StartFailureService;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -127,6 +129,18 @@ final class TwoNodes implements AutoCloseable {
                 .isPresent();
     }
 
+    /** Returns the departures as the first node sees them, while a third node is down. */
+    Set<InstanceRef> listDeparted(String environment) {
+        RecentDepartures second = new RecentDepartures(nodes.get(1), InstancePeers.NONE::call);
+        return new RecentDepartures(
+                        nodes.get(0),
+                        (node, request) -> node.equals("second")
+                                ? CompletableFuture.completedFuture(second.respond(request))
+                                : InstancePeers.NONE.call(node, request))
+                .list(environment, List.of("second", "third"))
+                .join();
+    }
+
     String readFailedStart() {
         return failures.list(ADMIN, "prod", "").get(0).cause();
     }
@@ -172,6 +186,11 @@ final class TwoNodes implements AutoCloseable {
         void stop() {
             seat.departed();
             kill();
+        }
+
+        void finish() {
+            seat.exiting();
+            stop();
         }
 
         void exit() {

@@ -1,21 +1,26 @@
 package dev.attune.simulator.fleet;
 
 import dev.attune.simulator.random.SeededRandom;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Scales the fleet, evicts its pods, and replaces them with surge pods of another image. It does not rest while a rollout runs. */
 final class Deployer {
+    static final long LAUNCH_MAX = 600_000;
     private static final int PODS_MAX = 6;
 
     private final FleetState fleet;
     private final SeededRandom chance;
     private final List<Instance> pods;
+    private final SimDirectory directory;
     private final PodImage running;
     private final PodImage next;
     private final long gap;
+    private final List<Long> evictions = new ArrayList<>();
     private int created;
 
-    Deployer(FleetState fleet, SeededRandom chance, List<Instance> pods) {
+    Deployer(FleetState fleet, SeededRandom chance, List<Instance> pods, SimDirectory directory) {
+        this.directory = directory;
         this.fleet = fleet;
         this.chance = chance;
         this.pods = pods;
@@ -42,10 +47,7 @@ final class Deployer {
         Instance victim = chance.one(pods);
         switch (pods.size() >= PODS_MAX ? 0 : chance.below(5)) {
             case 0 -> remove(victim);
-            case 1 -> {
-                add(running);
-                remove(victim);
-            }
+            case 1 -> evict(victim);
             case 2 -> add(running);
             default -> {
                 Instance surge = add(next);
@@ -54,6 +56,27 @@ final class Deployer {
                 });
             }
         }
+    }
+
+    /** The replacement needs some time before it connects. */
+    private void evict(Instance victim) {
+        remove(victim);
+        if (pods.contains(victim)) {
+            add(running);
+            remove(victim);
+            return;
+        }
+        Long now = fleet.time().now();
+        evictions.add(now);
+        fleet.time().after(chance.between(0, LAUNCH_MAX), () -> {
+            evictions.remove(now);
+            add(running);
+        });
+    }
+
+    /** Returns whether a pod was evicted before this time, and its replacement has not been launched. */
+    boolean isReplacingSince(long time) {
+        return evictions.stream().anyMatch(each -> each < time);
     }
 
     private Instance add(PodImage image) {
@@ -65,6 +88,9 @@ final class Deployer {
     }
 
     private void remove(Instance pod) {
-        if (pods.size() > 1 && pod.isConnected() && pods.remove(pod)) pod.delete();
+        if (pods.size() > 1 && pod.isConnected() && pods.remove(pod)) {
+            directory.recordDeparture(pod.ref());
+            pod.delete();
+        }
     }
 }

@@ -26,6 +26,7 @@ final class DeploymentInvariants {
 
     private final FleetState fleet;
     private final List<Instance> pods;
+    private final Deployer deployer;
     private Set<InstanceRef> originals = Set.of();
     private final Set<InstanceRef> canaries = new HashSet<>();
     private Set<InstanceRef> servingAtSwitch = Set.of();
@@ -33,7 +34,8 @@ final class DeploymentInvariants {
     private boolean skippedStages;
     private long lastRedundant;
 
-    DeploymentInvariants(FleetState fleet, List<Instance> pods) {
+    DeploymentInvariants(FleetState fleet, List<Instance> pods, Deployer deployer) {
+        this.deployer = deployer;
         this.fleet = fleet;
         this.pods = pods;
     }
@@ -60,6 +62,9 @@ final class DeploymentInvariants {
         if (!fleet.options().awaitsFleet()
                 || lastRedundant > known
                 || !listServing().equals(Set.of(instance))) return;
+        if (deployer.isReplacingSince(known))
+            throw new BrokenInvariant(
+                    Invariant.SOMEBODY_SERVES, instance + " restarts while an evicted pod is replaced");
         for (Instance each : pods)
             if (each.isStartingSince(known))
                 throw new BrokenInvariant(

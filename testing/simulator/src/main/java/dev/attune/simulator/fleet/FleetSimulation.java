@@ -111,8 +111,9 @@ public final class FleetSimulation {
             directory.start();
             for (Instance each : instances) each.start();
             if (options.climate().hasPods()) {
-                new DeploymentInvariants(fleet, instances).start();
-                new Deployer(fleet, chance.split(), instances).start();
+                Deployer deployer = new Deployer(fleet, chance.split(), instances, directory);
+                new DeploymentInvariants(fleet, instances, deployer).start();
+                deployer.start();
             }
             author.start();
             cut(chance.split());

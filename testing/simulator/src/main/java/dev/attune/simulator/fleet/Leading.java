@@ -136,6 +136,7 @@ final class Leading {
                 node.rollouts().verdict(new RolloutId(record.environment(), record.number())),
                 timers,
                 known.census.findAtSwitch(rollout),
+                known.census.listReplacing(rollout),
                 new ClusterRules(true, true, true, fleet.options().awaitsFleet()));
     }
 

@@ -27,6 +27,7 @@ final class SimDirectory {
     private final FleetState fleet;
     private final SeededRandom chance;
     private final Map<Integer, Long> renewed = new TreeMap<>();
+    private final Set<InstanceRef> departed = new TreeSet<>();
     // For each pending rollout, the sessions that it must not leave out.
     private final Map<Long, List<SimSession>> required = new TreeMap<>();
 
@@ -38,6 +39,12 @@ final class SimDirectory {
     void start() {
         fleet.judge().onMove(this::checkTargets);
         renewLeases();
+    }
+
+    /** Lists a pod as departed for longer than its replacement needs to connect. */
+    void recordDeparture(InstanceRef pod) {
+        departed.add(pod);
+        fleet.time().after(2 * Deployer.LAUNCH_MAX, () -> departed.remove(pod));
     }
 
     private void renewLeases() {
@@ -77,7 +84,8 @@ final class SimDirectory {
         fleet.time()
                 .after(
                         chance.between(5_000, QUERY_TIMEOUT),
-                        () -> done.accept(new FleetCensus.Poll(new TreeMap<>(responses), new TreeSet<>(pending))));
+                        () -> done.accept(new FleetCensus.Poll(
+                                new TreeMap<>(responses), new TreeSet<>(pending), new TreeSet<>(departed))));
     }
 
     private void checkTargets(RolloutRecord record) {

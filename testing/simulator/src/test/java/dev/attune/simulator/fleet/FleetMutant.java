@@ -151,6 +151,7 @@ enum FleetMutant {
                                     around.verdict(),
                                     around.timers(),
                                     around.atSwitch(),
+                                    around.replacing(),
                                     new ClusterRules(true, false, true, true)));
                 }
             },

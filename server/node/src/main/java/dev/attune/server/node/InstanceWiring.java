@@ -154,10 +154,8 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     }
 
     @Override
-    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment, Set<String> nodes) {
-        return departures.list(
-                environment,
-                listOthers().keySet().stream().filter(nodes::contains).toList());
+    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment) {
+        return departures.list(environment, List.copyOf(listOthers().keySet()));
     }
 
     @Override

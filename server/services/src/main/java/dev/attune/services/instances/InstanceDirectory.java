@@ -112,8 +112,8 @@ public final class InstanceDirectory {
     }
 
     /** See {@link InstancePeers#listDeparted}. */
-    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment, Set<String> nodes) {
-        return peers.listDeparted(environment, nodes);
+    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment) {
+        return peers.listDeparted(environment);
     }
 
     /** Returns the instances of an application on all nodes. */

@@ -29,8 +29,8 @@ public interface InstancePeers {
     /** Calls {@link InstanceDirectory#respond} on a node. Fails if the node does not respond in time. */
     CompletableFuture<Bytes> call(String node, Bytes request);
 
-    /** Returns the instances of an environment that were recently told to stop, on this node and on those of the given ones that respond. */
-    default CompletableFuture<Set<InstanceRef>> listDeparted(String environment, Set<String> nodes) {
+    /** Returns the instances of an environment that were recently told to stop, on all nodes that respond. That includes a node whose lease has ended with its last instance. */
+    default CompletableFuture<Set<InstanceRef>> listDeparted(String environment) {
         return CompletableFuture.completedFuture(Set.of());
     }
 }

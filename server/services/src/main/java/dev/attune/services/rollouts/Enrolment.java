@@ -69,7 +69,7 @@ final class Enrolment {
         if (!record.plan().restarts().isRequested()) return voters;
         // In this order, an instance that stops between the two queries is in both results instead of none.
         return voters.thenCompose(view -> directory
-                .listDeparted(record.environment(), view.value().responses().keySet())
+                .listDeparted(record.environment())
                 .thenApply(departed ->
                         view.map(poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), departed))));
     }

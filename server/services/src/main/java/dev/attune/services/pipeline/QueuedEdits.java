@@ -3,6 +3,7 @@ package dev.attune.services.pipeline;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.Document;
 import dev.attune.config.layers.InverseEdit;
+import dev.attune.config.layers.KeyMerge;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
@@ -14,6 +15,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.memory.NodeLimits;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The edit of a queued rollout: the keys in which its release differs from the one that was current when it was queued. */
@@ -43,13 +45,15 @@ public final class QueuedEdits {
         Document now = file.parse(file.readRelease(file.current()));
         if (wanted.bytes().equals(now.bytes())) return now.bytes();
         KeySet keys = file.compare(earlier, queued);
+        if (keys.isEmpty() && wanted.bytes().equals(before.bytes())) return now.bytes();
         KeySet shared = keys.intersect(KeySet.between(before, now))
                 .intersect(KeySet.between(wanted, now))
                 .retainLists(now);
-        // Undoing the step from the queued text to its base makes the queued edit.
-        return new InverseEdit(wanted, before)
-                .applyTo(now, keys, shared)
-                .orElseThrow(() -> refuse(file.file() + ": an earlier rollout has changed the same lines of "
+        // For lines, undoing the step from the queued text to its base makes the queued edit.
+        Optional<Document> merged = shared.isEmpty()
+                ? KeyMerge.combine(before, now, wanted, keys).map(KeyMerge.Merged::content)
+                : new InverseEdit(wanted, before).applyTo(now, keys, shared);
+        return merged.orElseThrow(() -> refuse(file.file() + ": an earlier rollout has changed the same lines of "
                         + (shared.isEmpty() ? keys : shared) + ". Edit the current file, and release it again"))
                 .bytes();
     }

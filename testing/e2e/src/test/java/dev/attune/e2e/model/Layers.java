@@ -13,6 +13,9 @@ final class Layers {
     final Map<Instance, Write> rules = new EnumMap<>(Instance.class);
     final List<Write> rollouts = new ArrayList<>();
 
+    /** How often each file has changed for all instances. */
+    final Map<App, Integer> versions = new EnumMap<>(App.class);
+
     Content declared = Content.FIRST;
     private final Map<Key, Integer> tuned = new EnumMap<>(Key.class);
 
@@ -52,10 +55,12 @@ final class Layers {
             return Outcome.UNCHANGED;
 
         tuned.put(Key.POOL, value);
+        versions.merge(App.SHOP, 1, Integer::sum);
         return Outcome.DONE;
     }
 
     void release(Write write) {
+        write.apps.forEach(app -> versions.merge(app, 1, Integer::sum));
         declared = declared.with(write.declaredValues());
         if (!write.keys().contains(Key.POOL)) return;
         if (write.belowTuned == Key.ABSENT) tuned.clear();

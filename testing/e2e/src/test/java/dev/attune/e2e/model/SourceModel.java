@@ -3,7 +3,10 @@ package dev.attune.e2e.model;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The model of {@code apply}, which compares its source with the declared values and with its own running rollouts. */
 final class SourceModel {
@@ -15,6 +18,24 @@ final class SourceModel {
     private Content head = Content.FIRST;
     private boolean headWasApplied;
     private boolean awaitsApproval;
+    private @Nullable Request lastRequest;
+
+    /** The change request of a write. A stop leaves it open, so a run with the same edits of the same files releases it again. */
+    private record Request(Write write, Map<App, Integer> versions, boolean hasApprovedStages) {
+        boolean isRetriedBy(Request later) {
+            return write.state == Write.State.ROLLED_BACK
+                    && hasApprovedStages == later.hasApprovedStages
+                    && write.apps.equals(later.write.apps)
+                    && write.values.equals(later.write.values)
+                    && write.apps.stream()
+                            .allMatch(app -> Objects.equals(versions.get(app), later.versions.get(app))
+                                    && orderOf(app).equals(later.orderOf(app)));
+        }
+
+        private List<Key> orderOf(App app) {
+            return write.order.stream().filter(key -> key.app == app).toList();
+        }
+    }
 
     SourceModel(WriteModel writes) {
         this.writes = writes;
@@ -66,8 +87,18 @@ final class SourceModel {
         Content wanted = withoutRunningRollouts();
         Write write = writes.plan(step, App.ALL, wanted);
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
-        Outcome outcome = release(write, wanted);
-        if (outcome.succeeds) awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
+        Request request =
+                new Request(write, Map.copyOf(layers.versions), writes.needsApprovals && step.has(Flag.STAGED));
+        Optional<Request> retried = Optional.ofNullable(lastRequest).filter(last -> last.isRetriedBy(request));
+        Outcome outcome =
+                release(write, wanted, step.has(Flag.APPROVE) || (retried.isPresent() && request.hasApprovedStages));
+        if (outcome.succeeds) {
+            awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
+            if (!awaitsApproval) retried.ifPresent(last -> last.write.retry = write);
+            if (outcome == Outcome.ROLLING_OUT
+                    || lastRequest == null
+                    || lastRequest.write.state != Write.State.IN_PROGRESS) lastRequest = request;
+        }
         // A request whose rollout cannot start has still shown what the source has in its files.
         if (outcome.succeeds || writes.listHolding(write).isEmpty())
             for (App app : outcome.succeeds ? App.ALL : write.apps) writes.protection.noteApplied(write, app);
@@ -106,9 +137,9 @@ final class SourceModel {
         return source.diff(source.with(rollout.values), Set.of(app)).isEmpty();
     }
 
-    private Outcome release(Write write, Content text) {
+    private Outcome release(Write write, Content text, boolean approved) {
         if (write.apps.isEmpty() || !writes.listHolding(write).isEmpty()) return writes.release(write, false);
-        if (writes.needsApprovals && !write.step.has(Flag.APPROVE)) return Outcome.AWAITS_APPROVAL;
+        if (writes.needsApprovals && !approved) return Outcome.AWAITS_APPROVAL;
         own.add(write);
         return write.step.has(Flag.STAGED) ? writes.startRollout(write, text) : writes.release(write, text, false);
     }

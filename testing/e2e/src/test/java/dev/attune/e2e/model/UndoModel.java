@@ -41,13 +41,17 @@ final class UndoModel {
     Outcome undoLast(Step step) {
         Write last = findLast(step.app()).orElseThrow();
         boolean stoppedSince = stopSteps.entrySet().stream()
-                .anyMatch(each -> each.getKey().apps.contains(step.app()) && each.getValue() > last.time);
+                .filter(each -> each.getKey().apps.contains(step.app()))
+                // A queued rollout is refused in the step that commits the one before it.
+                .anyMatch(each -> each.getValue() > last.time
+                        || (each.getValue() == last.time && each.getKey().state == Write.State.REFUSED));
         if (stoppedSince || last.step.kind().rollsBack()) return Outcome.NOTHING_TO_DO;
         return Set.of(step.app()).containsAll(last.apps) ? undo(step, last) : Outcome.REACHES_OTHERS;
     }
 
     /** Reverses the keys of a write that are not back yet, unless one of them has a third value. */
     Outcome undo(Step step, Write write) {
+        if (step.kind() == StepKind.UNDO_REQUEST && write.retry != null) return undo(step, write.retry);
         if (write.state == Write.State.IN_PROGRESS) return writes.stop(write);
         if (step.kind() == StepKind.UNDO_REQUEST
                 && write.apps.isEmpty()

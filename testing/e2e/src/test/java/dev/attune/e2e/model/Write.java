@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A write in the model. That of a canary rule or a running rollout is also a layer. */
 final class Write {
@@ -40,6 +41,9 @@ final class Write {
 
     /** The declared value of the tuned key, if this rollback restores a value of the policy. */
     int belowTuned = Key.ABSENT;
+
+    /** The write that released its change request again, after it was stopped. */
+    @Nullable Write retry;
 
     State state = State.RELEASED;
     /** The number of the step in which it took effect. */

@@ -66,6 +66,7 @@ final class SourceChanges {
                 .toList();
         Change newest = matches.stream()
                 .flatMap(Optional::stream)
+                .filter(each -> !(reviewed && wasApprovedWithoutReview(each)))
                 .max(Comparator.comparingLong(Change::createdMillis))
                 .orElseGet(() -> create(
                         caller, source, prefix, addWarnings(message, files), files, rollout, listAuthors(request)));
@@ -81,6 +82,11 @@ final class SourceChanges {
         boolean atOnce = request.release() || files.stream().noneMatch(PreparedFile::needsRelease);
         if (!releasable || !atOnce) return Delivered.atOnce(describe(change, releasable));
         return changes.release(caller, source.environment(), change.id()).map(released -> describe(released, false));
+    }
+
+    /** Once approvals are required, such a change can be neither released nor approved. */
+    private static boolean wasApprovedWithoutReview(Change change) {
+        return change.state() == ChangeState.APPROVED && change.approvers().isEmpty() && change.dueMillis() == 0;
     }
 
     private static List<String> listAuthors(SourceChangeRequest request) {

@@ -21,10 +21,15 @@ final class SourceModel {
     private @Nullable Request lastRequest;
 
     /** The change request of a write. A stop leaves it open, so a run with the same edits of the same files releases it again. */
-    private record Request(Write write, Map<App, Integer> versions, boolean hasApprovedStages) {
+    private record Request(Write write, Map<App, Integer> versions, boolean reviewed) {
+        boolean hasApprovedStages() {
+            return reviewed && write.step.has(Flag.STAGED);
+        }
+
         boolean isRetriedBy(Request later) {
             return write.state == Write.State.ROLLED_BACK
-                    && hasApprovedStages == later.hasApprovedStages
+                    && reviewed == later.reviewed
+                    && hasApprovedStages() == later.hasApprovedStages()
                     && write.apps.equals(later.write.apps)
                     && write.values.equals(later.write.values)
                     && write.apps.stream()
@@ -87,11 +92,9 @@ final class SourceModel {
         Content wanted = withoutRunningRollouts();
         Write write = writes.plan(step, App.ALL, wanted);
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
-        Request request =
-                new Request(write, Map.copyOf(layers.versions), writes.needsApprovals && step.has(Flag.STAGED));
+        Request request = new Request(write, Map.copyOf(layers.versions), writes.needsApprovals);
         Optional<Request> retried = Optional.ofNullable(lastRequest).filter(last -> last.isRetriedBy(request));
-        Outcome outcome =
-                release(write, wanted, step.has(Flag.APPROVE) || (retried.isPresent() && request.hasApprovedStages));
+        Outcome outcome = release(write, wanted, step.has(Flag.APPROVE) || retried.isPresent());
         if (outcome.succeeds) {
             awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
             if (!awaitsApproval) retried.ifPresent(last -> last.write.retry = write);

@@ -1,12 +1,11 @@
 package dev.attune.e2e.model;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The model of {@code apply}, which compares its source with the declared values and with its own running rollouts. */
 final class SourceModel {
@@ -18,16 +17,16 @@ final class SourceModel {
     private Content head = Content.FIRST;
     private boolean headWasApplied;
     private boolean awaitsApproval;
-    private @Nullable Request lastRequest;
+    private final List<Request> requests = new ArrayList<>();
 
-    /** The change request of a write. A stop leaves it open, so a run with the same edits of the same files releases it again. */
+    /** The change request of a write. It stays open if its rollout is stopped or cannot start, so a run with the same edits of the same files releases it again. */
     private record Request(Write write, Map<App, Integer> versions, boolean reviewed) {
         boolean hasApprovedStages() {
             return reviewed && write.step.has(Flag.STAGED);
         }
 
         boolean isRetriedBy(Request later) {
-            return write.state == Write.State.ROLLED_BACK
+            return (write.state == Write.State.ROLLED_BACK || write.state == Write.State.REFUSED)
                     && reviewed == later.reviewed
                     && hasApprovedStages() == later.hasApprovedStages()
                     && write.apps.equals(later.write.apps)
@@ -92,16 +91,8 @@ final class SourceModel {
         Content wanted = withoutRunningRollouts();
         Write write = writes.plan(step, App.ALL, wanted);
         if (!step.has(Flag.OVERRULE) && isProtected(write)) return Outcome.STAYS_STOPPED;
-        Request request = new Request(write, Map.copyOf(layers.versions), writes.needsApprovals);
-        Optional<Request> retried = Optional.ofNullable(lastRequest).filter(last -> last.isRetriedBy(request));
-        Outcome outcome = release(write, wanted, step.has(Flag.APPROVE) || retried.isPresent());
-        if (outcome.succeeds) {
-            awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
-            if (!awaitsApproval) retried.ifPresent(last -> last.write.retry = write);
-            if (outcome == Outcome.ROLLING_OUT
-                    || lastRequest == null
-                    || lastRequest.write.state != Write.State.IN_PROGRESS) lastRequest = request;
-        }
+        Outcome outcome = submit(write, wanted);
+        if (outcome.succeeds) awaitsApproval = outcome == Outcome.AWAITS_APPROVAL;
         // A request whose rollout cannot start has still shown what the source has in its files.
         if (outcome.succeeds || writes.listHolding(write).isEmpty())
             for (App app : outcome.succeeds ? App.ALL : write.apps) writes.protection.noteApplied(write, app);
@@ -138,6 +129,19 @@ final class SourceModel {
     private boolean hasValuesOf(Write rollout, App app) {
         Content source = writes.pin.keepIn(head);
         return source.diff(source.with(rollout.values), Set.of(app)).isEmpty();
+    }
+
+    private Outcome submit(Write write, Content text) {
+        Request request = new Request(write, Map.copyOf(layers.versions), writes.needsApprovals);
+        List<Request> retried =
+                requests.stream().filter(each -> each.isRetriedBy(request)).toList();
+        Outcome outcome = release(write, text, write.step.has(Flag.APPROVE) || !retried.isEmpty());
+        if (outcome.succeeds) {
+            retried.forEach(each -> each.write.retry = write);
+            requests.removeIf(each -> each.write.state != Write.State.IN_PROGRESS);
+        } else write.state = Write.State.REFUSED;
+        if (own.contains(write)) requests.add(request);
+        return outcome;
     }
 
     private Outcome release(Write write, Content text, boolean approved) {

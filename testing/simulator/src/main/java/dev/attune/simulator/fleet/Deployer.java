@@ -17,6 +17,7 @@ final class Deployer {
     private final PodImage next;
     private final long gap;
     private final List<Long> evictions = new ArrayList<>();
+    private Runnable beforeRemoval = () -> {};
     private int created;
 
     Deployer(FleetState fleet, SeededRandom chance, List<Instance> pods, SimDirectory directory) {
@@ -28,6 +29,10 @@ final class Deployer {
         running = fleet.options().climate() == FleetOptions.Climate.CRASH_LOOP ? PodImage.NEEDS_REPAIR : healthy;
         next = chance.one(List.of(running, PodImage.SECOND, PodImage.BROKEN));
         gap = chance.between(300_000, 1_500_000);
+    }
+
+    void beforeRemoval(Runnable listener) {
+        beforeRemoval = listener;
     }
 
     void start() {
@@ -88,6 +93,7 @@ final class Deployer {
     }
 
     private void remove(Instance pod) {
+        beforeRemoval.run();
         if (pods.size() > 1 && pod.isConnected() && pods.remove(pod)) {
             directory.recordDeparture(pod.ref());
             pod.delete();

@@ -43,12 +43,18 @@ final class DeploymentInvariants {
     void start() {
         fleet.judge().onMove(this::checkMove);
         fleet.judge().onTurn(this::checkTurn);
+        // A pod can start and be removed between two samples.
+        deployer.beforeRemoval(this::noteRedundancy);
         watchRedundancy();
     }
 
     private void watchRedundancy() {
-        if (listServing().size() > 1) lastRedundant = fleet.time().now();
+        noteRedundancy();
         fleet.time().after(10_000, this::watchRedundancy);
+    }
+
+    private void noteRedundancy() {
+        if (listServing().size() > 1) lastRedundant = fleet.time().now();
     }
 
     private Set<InstanceRef> listServing() {

@@ -153,7 +153,8 @@ final class UndoModel {
     /** Returns the password as rotations have left it. A write that also changed other keys is no rotation. */
     private int findRotatedPassword(int since) {
         return writes.listReleased(App.SHOP, since).stream()
-                .filter(write -> write.changes.containsKey(Key.PASSWORD) && write.changes.size() > 1)
+                .filter(write ->
+                        write.changes.containsKey(Key.PASSWORD) && write.keys().size() > 1)
                 .findFirst()
                 .map(write -> write.before.declared())
                 .orElse(layers.declared)

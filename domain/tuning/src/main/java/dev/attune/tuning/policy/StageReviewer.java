@@ -164,6 +164,9 @@ final class StageReviewer {
         List<GroupValues> points =
                 new ArrayList<>(listPoints(finding, endsBefore, canaries.before(), baseline.before()));
         points.removeIf(each -> each.atMillis() <= endsBefore[endsBefore.length - 1] - CHART_STEPS_BEFORE * stepMillis);
+        // The history can end minutes before the stage, so a line between them would show an earlier decline.
+        if (!points.isEmpty())
+            points.add(new GroupValues(endsBefore[endsBefore.length - 1] + 1, Double.NaN, Double.NaN));
         points.addAll(listPoints(finding, endsDuring, canaries.during(), baseline.during()));
         boolean isDuration = finding.symptom() == Symptom.SLOWS;
         return new StageReview.Chart(

@@ -90,6 +90,7 @@ class StageReviewTest {
                 .startsWith("throughput: on the canaries, the requests to POST /orders get 4xx responses: 0 succeeded");
         assertThat(review.charts()).hasEntrySatisfying("throughput", chart -> {
             assertThat(chart.route()).isEqualTo(PAY);
+            assertThat(chart.points()).map(point -> Math.signum(point.canary())).containsSequence(1.0, Double.NaN, 0.0);
             assertThat(chart.points()).last().matches(point -> point.canary() == 0 && point.baseline() > 0);
         });
     }

@@ -78,7 +78,7 @@ public record CoordinatorInput(
         concerned = Collections.unmodifiableSortedSet(new TreeSet<>(concerned));
         absentMillis = Collections.unmodifiableMap(new TreeMap<>(absentMillis));
         files = List.copyOf(files);
-        replacing = Set.copyOf(replacing);
+        replacing = Collections.unmodifiableSortedSet(new TreeSet<>(replacing));
         if (elapsedMillis < 0)
             throw new IllegalArgumentException("elapsedMillis: " + elapsedMillis + " (expected: >= 0)");
     }

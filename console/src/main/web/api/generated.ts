@@ -128,6 +128,24 @@ export interface components {
             keys?: components["schemas"]["KeyGrantInfo"][];
             grants: components["schemas"]["GrantInfo"][];
         };
+        CanaryPreview: {
+            /**
+             * Format: int32
+             * @description How many instances get the file, in applications that the caller may read.
+             */
+            count: number;
+            /** Format: int32 */
+            selected: number;
+            /** @description The first 100, starting with the selected ones. */
+            instances: components["schemas"]["CanaryPreviewEntry"][];
+            /** @description The nodes whose instances are missing; absent if all nodes responded. */
+            unreachable?: components["schemas"]["UnreachableNode"][];
+        };
+        CanaryPreviewEntry: {
+            instance: components["schemas"]["InstanceInfo"];
+            /** @description selected, earlier_rule, outside_percentage or no_match */
+            match: string;
+        };
         CancelledEvent: {
             code: string;
             detail: string;
@@ -1077,6 +1095,8 @@ export interface components {
             position?: number;
             /** @description Content that is not UTF-8, in place of text. */
             base64?: string;
+            /** @description 16 hex digits that decide which instances a new rule's percentage selects; random when absent. */
+            salt?: string;
         };
         GroupList: {
             groups: components["schemas"]["GroupListEntry"][];
@@ -2985,6 +3005,8 @@ export type BacktestResponseStep = components['schemas']['BacktestResponseStep']
 export type BrowserSessionInfo = components['schemas']['BrowserSessionInfo'];
 export type BrowserSessionRequest = components['schemas']['BrowserSessionRequest'];
 export type CallerInfo = components['schemas']['CallerInfo'];
+export type CanaryPreview = components['schemas']['CanaryPreview'];
+export type CanaryPreviewEntry = components['schemas']['CanaryPreviewEntry'];
 export type CancelledEvent = components['schemas']['CancelledEvent'];
 export type CatalogInfo = components['schemas']['CatalogInfo'];
 export type CatalogRequest = components['schemas']['CatalogRequest'];

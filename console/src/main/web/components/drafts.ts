@@ -15,6 +15,8 @@ export interface Draft {
   base: Version;
   /** The change request that this draft revises. */
   change?: string;
+  /** The canary rule whose values this draft edits. */
+  rule?: string;
 }
 
 const PREFIX = "attune.draft ";

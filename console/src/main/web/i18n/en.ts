@@ -668,7 +668,18 @@ export const en = {
   // File
   canaryHelp: "Edit the content first, then release the draft to some instances with a rule.",
 
-  openAsDraft: "Open as draft",
+  editValues: "Edit values",
+  updateRule: (name: string) => `Update rule ${name}`,
+  ruleUsesDraft: "Replace the rule's content with my draft",
+  canarySelects: (selected: number, all: number) =>
+    `This rule selects ${selected} of ${many(all, "connected instance")}.`,
+  canarySelectsNone: "This rule selects no connected instance.",
+  canaryMatches: {
+    selected: "Selected",
+    earlier_rule: "An earlier rule matches",
+    outside_percentage: "Outside the percentage",
+    no_match: "Does not match",
+  },
   releaseCanary: "Release to all",
   releaseCanaryEffect: (release: number) =>
     `r${release} becomes the current release for all instances, and the rule ends.`,

@@ -640,7 +640,17 @@ export const zh: Words = {
   // File
   canaryHelp: "请先编辑内容，再通过规则把草稿发布到部分实例。",
 
-  openAsDraft: "作为草稿打开",
+  editValues: "修改灰度配置",
+  updateRule: (name) => `更新规则 ${name}`,
+  ruleUsesDraft: "用我的草稿替换此规则的内容",
+  canarySelects: (selected, all) => `此规则命中 ${all} 个已连接实例中的 ${selected} 个。`,
+  canarySelectsNone: "此规则未命中任何已连接的实例。",
+  canaryMatches: {
+    selected: "命中",
+    earlier_rule: "已被前面的规则命中",
+    outside_percentage: "不在灰度比例内",
+    no_match: "不符合条件",
+  },
   releaseCanary: "全量发布",
   releaseCanaryEffect: (release) => `r${release} 将成为所有实例的当前版本，此规则随之结束。`,
   deleteRule: "放弃灰度",

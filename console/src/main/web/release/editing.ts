@@ -59,6 +59,12 @@ export function useEditing(file: Coordinate, current: Version): Editing {
 
 const TYPING_PAUSE_MILLIS = 250;
 
+/** Delays a request, and fails if further typing has replaced it meanwhile. */
+export async function awaitTypingPause(signal: AbortSignal): Promise<void> {
+  await new Promise((resume) => setTimeout(resume, TYPING_PAUSE_MILLIS));
+  signal.throwIfAborted();
+}
+
 /** Asks the server what releasing a draft would do. */
 export async function checkDraft({ file, content, base }: Draft, signal: AbortSignal, missed?: true): Promise<Check> {
   const body = encodeContent(content);
@@ -75,8 +81,7 @@ export function useCheck({ draft, changed }: Editing): Live<Check> {
   return useReading(
     changed ? draft : undefined,
     async (signal) => {
-      await new Promise((resume) => setTimeout(resume, TYPING_PAUSE_MILLIS));
-      signal.throwIfAborted();
+      await awaitTypingPause(signal);
       return checkDraft(draft, signal);
     },
     ONCE,

@@ -1,4 +1,7 @@
 import type { ComponentProps } from "preact";
+import { filePath } from "../api/files";
+import type { GrayRuleList } from "../api/generated";
+import { read } from "../api/http";
 import type { Live } from "../api/live";
 import type { Check } from "../api/types";
 import { at, go } from "../components/here";
@@ -6,11 +9,13 @@ import { useKeys } from "../ui/keys";
 import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
 import { confirmAction, openDialog } from "../ui/dialog";
+import { showFailure } from "../ui/dialog-state";
 import { ErrorNotice } from "../ui/shown";
 import { Notice } from "../ui/status";
 import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
-import { discardDraft, findDraft, isVolatile } from "../components/drafts";
+import { discardDraft, findDraft, isVolatile, saveDraft } from "../components/drafts";
+import { RuleDialog } from "./canary-dialog";
 import type { Editing } from "./editing";
 import { CheckSummary, ReleaseDialog } from "./release-dialog";
 
@@ -24,7 +29,7 @@ interface Props {
 
 /** Sums up the draft of the open file, and leads to its review. */
 export function ReleaseBar({ editing, check, typing, dialog }: Props) {
-  const { file, base } = editing.draft;
+  const { file, base, rule } = editing.draft;
   const blocked = base.release !== editing.current.release && t.mergeFirst;
   const review = async () => {
     // A field applies its value when it loses the focus. One that failed earlier tries again.
@@ -32,11 +37,18 @@ export function ReleaseBar({ editing, check, typing, dialog }: Props) {
     if (document.activeElement instanceof HTMLTextAreaElement) document.activeElement.blur();
     if (!(await editing.settle()) || blocked) return;
     const draft = findDraft(file);
-    if (draft) openDialog(<ReleaseDialog drafts={[draft]} {...dialog} />);
+    if (!draft) return;
+    if (!draft.rule) return openDialog(<ReleaseDialog drafts={[draft]} {...dialog} />);
+    const { stable, rules } = await read<GrayRuleList>(`${filePath(file)}/gray`, { query: { cluster: file.cluster } });
+    const edited = rules.find(({ name }) => name === draft.rule);
+    // If the rule has ended, this becomes an ordinary draft, which can start a new one.
+    if (!edited) saveDraft({ ...draft, rule: undefined });
+    openDialog(<RuleDialog file={file} stable={stable} rule={edited} rules={rules} />);
   };
   useKeys({
-    "Mod+Enter": () => void review(),
-    d: () => (editing.changed ? void review() : go(at.file(file, { tab: "releases", to: base.release }))),
+    "Mod+Enter": () => void review().catch(showFailure),
+    d: () =>
+      editing.changed ? void review().catch(showFailure) : go(at.file(file, { tab: "releases", to: base.release })),
   });
   if (!editing.changed && !typing) return null;
 
@@ -53,7 +65,12 @@ export function ReleaseBar({ editing, check, typing, dialog }: Props) {
         {result && <CheckSummary check={result} />}
         <small class="grow">{isVolatile(file) && t.draftVolatile}</small>
         <Button label={t.discard} onClick={discard} />
-        <Button kind="primary" label={t.reviewAndRelease} blocked={blocked} onClick={review} />
+        <Button
+          kind="primary"
+          label={rule ? t.updateRule(rule) : t.reviewAndRelease}
+          blocked={blocked}
+          onClick={review}
+        />
       </div>
     </div>
   );

@@ -50,7 +50,8 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
     change,
   } = drafts[0]!;
   const others = useDrafts().filter(
-    ({ file }) => file.environment === env && !drafts.some((draft) => at.file(draft.file) === at.file(file)),
+    ({ file, rule }) =>
+      file.environment === env && !rule && !drafts.some((draft) => at.file(draft.file) === at.file(file)),
   );
   const [selected, setSelected] = useState(() => [
     ...drafts,

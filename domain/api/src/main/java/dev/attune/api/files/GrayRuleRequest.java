@@ -15,4 +15,19 @@ public record GrayRuleRequest(
         @Nullable Map<String, String> labels,
         @Nullable Double percent,
         @Nullable Integer position,
-        @JsonPropertyDescription("Content that is not UTF-8, in place of text.") @Nullable String base64) {}
+        @JsonPropertyDescription("Content that is not UTF-8, in place of text.") @Nullable String base64,
+        @JsonPropertyDescription(
+                        "16 hex digits that decide which instances a new rule's percentage selects; random when absent.")
+                @Nullable String salt) {
+    /** Creates a request with a random salt. */
+    public GrayRuleRequest(
+            @Nullable String text,
+            @Nullable List<String> applications,
+            @Nullable List<String> addresses,
+            @Nullable Map<String, String> labels,
+            @Nullable Double percent,
+            @Nullable Integer position,
+            @Nullable String base64) {
+        this(text, applications, addresses, labels, percent, position, base64, null);
+    }
+}

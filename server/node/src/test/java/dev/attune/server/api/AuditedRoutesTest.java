@@ -169,6 +169,7 @@ final class AuditedRoutesTest {
             "dryRunSource",
             "voteOnSource",
             "voteOnEdits",
+            "checkGrayRule",
             "checkImport",
             "checkFile");
 

@@ -3,6 +3,8 @@ package dev.attune.services.instances;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
+import dev.attune.api.files.GrayRuleRequest;
+import dev.attune.api.instances.CanaryPreview;
 import dev.attune.api.instances.CrashInfo;
 import dev.attune.api.instances.ImpactResponse;
 import dev.attune.api.instances.InstanceList;
@@ -12,6 +14,7 @@ import dev.attune.api.instances.UnusedKeyList;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.StartFailure;
+import dev.attune.config.release.GrayDraft;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -19,6 +22,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.publish.CanaryRoutes;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -63,6 +67,15 @@ public final class InstanceRoutes implements Routes {
                 .query("cluster", "cluster of the file; default when absent")
                 .returns(200, ImpactResponse.class)
                 .summary("The connected instances that a change of the file would touch, also by way of imports."));
+        table.add(FileRequests.onFile(Route.post(
+                        FileRequests.FILE + "/gray/{rule}/check",
+                        Permission.READ,
+                        "checkGrayRule",
+                        this::previewCanary))
+                .needs(Verb.READ)
+                .accepts(GrayRuleRequest.class)
+                .returns(200, CanaryPreview.class)
+                .summary("The connected instances that a canary rule would select. Stores nothing."));
         table.add(Route.get(FileRequests.FILE + "/outcome", Permission.READ, "releaseOutcome", this::outcome)
                 .needs(Verb.READ)
                 .query("cluster", "cluster of the file; default when absent")
@@ -155,6 +168,11 @@ public final class InstanceRoutes implements Routes {
                                 .toList(),
                         touched.value().size(),
                         InstanceJson.toUnreachable(touched)));
+    }
+
+    private Reply previewCanary(Request request) {
+        GrayDraft rule = CanaryRoutes.readRule(request.path("rule"), request.json(GrayRuleRequest.class));
+        return Reply.json(200, fleet.previewCanary(request.principal(), FileRequests.coordinate(request), rule));
     }
 
     private Reply outcome(Request request) {

@@ -2,8 +2,10 @@ package dev.attune.services.instances;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.instances.CanaryPreview;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.release.GrayDraft;
 import dev.attune.config.resolve.Imports;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -63,6 +65,13 @@ public final class InstanceService {
                                         each.spec().application(),
                                         ""))
                         .toList());
+    }
+
+    /** Returns which of the {@link #touched} instances a canary rule would select. */
+    public CanaryPreview previewCanary(Principal caller, Coordinate file, GrayDraft rule) {
+        return new CanaryMatcher(
+                        files.read(caller, file, ReadLevel.LINEARIZABLE).pointer(), rule)
+                .preview(touched(caller, file));
     }
 
     /** Returns the number of {@link #touched} instances. */

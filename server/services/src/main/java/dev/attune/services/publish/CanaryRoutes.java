@@ -117,15 +117,20 @@ public final class CanaryRoutes implements Routes {
         return status.addTo(Reply.empty(status.toHttpStatus(204)).revision(status.revision()));
     }
 
-    /** Returns the rule of a request, with a new salt. Fails with {@code INVALID_ARGUMENT}. */
+    /** Returns the rule of a request. Fails with {@code INVALID_ARGUMENT}. */
     public static GrayDraft readRule(String name, GrayRuleRequest body) {
-        byte[] salt = new byte[8];
-        RANDOM.nextBytes(salt);
         return new GrayDraft(
                 FileRequests.name("rule", name),
                 FileRequests.checked(() -> toAudience(body)),
                 body.position() == null ? -1 : Math.max(0, body.position()),
-                HexFormat.of().formatHex(salt));
+                readSalt(body));
+    }
+
+    private static String readSalt(GrayRuleRequest body) {
+        String given = body.salt();
+        if (given == null) return HexFormat.of().toHexDigits(RANDOM.nextLong());
+        if (!given.matches("[0-9a-fA-F]{16}")) throw FileRequests.invalid("salt: malformed (expected: 16 hex digits)");
+        return given;
     }
 
     private static Audience toAudience(GrayRuleRequest body) {

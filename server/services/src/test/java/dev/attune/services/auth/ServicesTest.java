@@ -411,6 +411,8 @@ final class ServicesTest {
         InstancePage.Criteria criteria = InstancePage.Criteria.unfiltered("orders", "", 10);
         matrix.row("InstanceService.find/3", Set.of(Verb.READ), by -> fleet.find(by, "prod", criteria));
         matrix.row("InstanceService.touched/2", Set.of(Verb.READ), by -> fleet.touched(by, FILE));
+        GrayDraft rule = new GrayDraft("trial", new Audience(Set.of(), List.of(), Map.of(), 1), -1, "");
+        matrix.row("InstanceService.previewCanary/3", Set.of(Verb.READ), by -> fleet.previewCanary(by, FILE, rule));
         matrix.row("InstanceService.outcome/3", Set.of(Verb.READ), by -> fleet.outcome(by, FILE, 1));
         matrix.row("InstanceService.unused/3", Set.of(Verb.READ), by -> fleet.unused(by, "prod", "orders"));
     }

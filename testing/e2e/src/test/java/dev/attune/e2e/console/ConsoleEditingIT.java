@@ -208,7 +208,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("History");
         browser.sees("r2 Canary only");
         browser.click("Canary rules");
-        browser.click("Open as draft");
+        browser.click("Edit values");
         browser.sees("1 2 Not released");
         browser.click("Canary rules");
         browser.click("Release to all");

@@ -1,0 +1,189 @@
+import { useState } from "preact/hooks";
+import { countApprovals, useEnvironment } from "../api/estate";
+import { fileLabel, filePath, readVersion } from "../api/files";
+import type { CanaryPreview, GrayRuleRequest } from "../api/generated";
+import { call, invalidInput } from "../api/http";
+import { useReading, type Live } from "../api/live";
+import type { CanaryRule, Coordinate } from "../api/types";
+import { ContentDiff, ReleaseDiff } from "../components/difference";
+import { discardDraft, findDraft } from "../components/drafts";
+import { at, go } from "../components/here";
+import { t } from "../i18n/words";
+import { toContentBody, type Content } from "../text/content";
+import { Card } from "../ui/card";
+import { FormDialog } from "../ui/dialog";
+import { Checkbox, Field, PairsEditor } from "../ui/fields";
+import { FormValues, splitList } from "../ui/form";
+import { Shown } from "../ui/shown";
+import { CanaryMatches } from "./canary-matches";
+import { awaitTypingPause } from "./editing";
+import { submitChange, toFileEdit, write } from "./submit";
+
+export const rulePath = (file: Coordinate, name: string) => `${filePath(file)}/gray/${encodeURIComponent(name)}`;
+
+type Audience = Pick<CanaryRule, "percent" | "addresses" | "applications" | "labels">;
+
+interface Target {
+  file: Coordinate;
+  stable: number;
+}
+
+/** Submits a change that sets a rule, or that releases it if no audience is given, and opens its page. */
+async function requestApproval(
+  { file, stable }: Target,
+  content: Content,
+  canary: { name: string; rule?: GrayRuleRequest },
+  message: string,
+): Promise<void> {
+  const edit = { ...toFileEdit(file, stable, content), canary };
+  go(at.change(file.environment, await submitChange(file.environment, [edit], message)));
+}
+
+/** A lower share is a rollback, which needs no approval. */
+function onlyLowersShare(before: Audience, after: Audience): boolean {
+  const conditions = ({ addresses, applications, labels }: Audience) =>
+    JSON.stringify([addresses, applications, labels]);
+  return after.percent <= before.percent && conditions(before) === conditions(after);
+}
+
+/** The preview and the saved rule share a salt, so that a percentage selects the same instances in both. */
+function createSalt(): string {
+  return [...crypto.getRandomValues(new Uint8Array(8))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+function usePreview(file: Coordinate, name: string, body: GrayRuleRequest): Live<CanaryPreview> {
+  return useReading(
+    name ? JSON.stringify([name, body]) : undefined,
+    async (signal) => {
+      await awaitTypingPause(signal);
+      return call("POST", `${rulePath(file, name)}/check`, { query: { cluster: file.cluster }, body, signal });
+    },
+    15,
+  );
+}
+
+function suggestName(rules: CanaryRule[], number = 1): string {
+  const name = number === 1 ? "canary" : `canary-${number}`;
+  return rules.some((rule) => rule.name === name) ? suggestName(rules, number + 1) : name;
+}
+
+/** Creates a rule from the file's draft, or changes the audience and the content of an existing rule. */
+export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: CanaryRule; rules: CanaryRule[] }) {
+  const [available] = useState(() => findDraft(file));
+  const [usesDraft, setUsesDraft] = useState(!rule || available?.rule === rule.name);
+  const draft = usesDraft ? available : undefined;
+  const [salt] = useState(() => (rule ? undefined : createSalt()));
+  const [labels, setLabels] = useState(Object.entries(rule?.labels ?? {}).map(([name, value]) => ({ name, value })));
+  const [typed, setTyped] = useState({
+    name: rule?.name ?? suggestName(rules),
+    percent: rule?.percent.toString(),
+    addresses: rule?.addresses.join(", ") ?? "",
+    applications: rule?.applications.join(", ") ?? "",
+  });
+  const bind = (field: keyof typeof typed) => ({
+    value: typed[field],
+    onInput: (event: { currentTarget: HTMLInputElement }) => setTyped({ ...typed, [field]: event.currentTarget.value }),
+  });
+  const name = typed.name.trim();
+  const [addresses, applications] = [splitList(typed.addresses), splitList(typed.applications)];
+  // A user who names instances means all of them. An application alone can be the whole fleet.
+  const percent = typed.percent ?? (labels.length + addresses.length > 0 ? "100" : "10");
+  const audience = {
+    percent: Number(percent),
+    addresses,
+    applications,
+    labels: Object.fromEntries(labels.map((label) => [label.name.trim(), label.value.trim()])),
+  };
+  const request = { ...audience, salt };
+  const preview = usePreview(file, name, request);
+  const needsApproval =
+    countApprovals(useEnvironment(file.environment), [file]) > 0 &&
+    !(rule && !draft && onlyLowersShare(rule, audience));
+
+  const submit = async (values: FormValues) => {
+    if (!rule && rules.some((other) => other.name === name)) throw invalidInput(t.alreadyExists(name));
+    const message = values.text("note");
+    if (needsApproval) {
+      const content = draft?.content ?? (await readVersion(file, rule!.release));
+      await requestApproval({ file, stable }, content, { name, rule: request }, message);
+    } else {
+      const body = { ...(draft && toContentBody(draft.content)), ...request };
+      await write(
+        "PUT",
+        rulePath(file, name),
+        { query: { cluster: file.cluster, message }, body, ifMatch: draft?.base.release },
+        t.saved,
+      );
+      go(at.file(file, { tab: "gray" }));
+    }
+    if (draft && findDraft(file) === draft) discardDraft(file);
+  };
+  return (
+    <FormDialog
+      large
+      title={rule ? t.editNamed(rule.name) : t.newRule}
+      action={needsApproval ? t.requestApproval : rule ? t.save : t.startCanary}
+      blocked={draft && draft.base.release !== stable && t.mergeFirst}
+      onSubmit={submit}
+    >
+      {rule && available && (
+        <Checkbox checked={usesDraft} onChange={() => setUsesDraft(!usesDraft)}>
+          {t.ruleUsesDraft}
+        </Checkbox>
+      )}
+      <Card title={fileLabel(file)}>
+        {draft ? (
+          <ContentDiff before={draft.base} after={draft.content} />
+        ) : (
+          rule && <ReleaseDiff file={file} from={stable} to={rule.release} />
+        )}
+      </Card>
+      <div class="fields">
+        <Field required label={t.name} readOnly={rule !== undefined} {...bind("name")} />
+        <Field
+          required
+          type="number"
+          min={0}
+          max={100}
+          step={0.01}
+          label={t.percentOfMatching}
+          {...bind("percent")}
+          value={percent}
+        />
+      </div>
+      <div class="fields">
+        <Field label={t.ipRanges} help={t.listOrAll} {...bind("addresses")} />
+        <Field label={t.applications} help={t.listOrAll} {...bind("applications")} />
+      </div>
+      <PairsEditor label={t.labels} addLabel={t.addLabel} pairs={labels} onChange={setLabels} />
+      <div class="canary-matches stack tight">
+        {name && <Shown of={preview}>{(found) => <CanaryMatches preview={found} />}</Shown>}
+      </div>
+      <Field name="note" label={t.releaseNote} maxLength={500} />
+    </FormDialog>
+  );
+}
+
+/** Shows what the content of a rule changes for the other instances, and gives it to them. */
+export function ReleaseRuleDialog({ file, stable, rule: { name, release } }: Target & { rule: CanaryRule }) {
+  const needsApproval = countApprovals(useEnvironment(file.environment), [file]) > 0;
+  const submit = async (values: FormValues) => {
+    const message = values.text("note");
+    if (needsApproval) await requestApproval({ file, stable }, await readVersion(file, release), { name }, message);
+    else await write("POST", `${rulePath(file, name)}/promote`, { query: { cluster: file.cluster, message } });
+  };
+  return (
+    <FormDialog
+      large
+      title={`${t.releaseCanary} · ${file.environment}`}
+      action={needsApproval ? t.requestApproval : t.releaseCanary}
+      onSubmit={submit}
+    >
+      <p>{t.releaseCanaryEffect(release)}</p>
+      <Card title={fileLabel(file)}>
+        <ReleaseDiff file={file} from={stable} to={release} />
+      </Card>
+      <Field name="note" class="first" label={t.releaseNote} maxLength={500} />
+    </FormDialog>
+  );
+}

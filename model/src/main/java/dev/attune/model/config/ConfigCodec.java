@@ -174,9 +174,9 @@ public final class ConfigCodec {
     }
 
     private static String readDigest(Decoder in, int length) {
-        StringBuilder hex = new StringBuilder(length * 2);
-        for (int i = 0; i < length; i++) HexFormat.of().toHexDigits(hex, (byte) in.byteValue());
-        return hex.toString();
+        byte[] digest = new byte[length];
+        for (int i = 0; i < length; i++) digest[i] = (byte) in.byteValue();
+        return Digests.toHex(digest);
     }
 
     private static void writeMap(Encoder out, Map<String, String> map) {

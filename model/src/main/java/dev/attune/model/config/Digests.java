@@ -1,12 +1,14 @@
 package dev.attune.model.config;
 
 import dev.attune.model.Bytes;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /** Digests of a file's bytes in lower-case hexadecimal. */
 public final class Digests {
+    private static final byte[] DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+
     private Digests() {}
 
     /** Returns the SHA-256 digest as 64 characters. */
@@ -19,9 +21,19 @@ public final class Digests {
         return hex("MD5", text);
     }
 
+    /** Returns a digest in hexadecimal. Java 17's {@code HexFormat} appends each digit to a builder, which every read of a release would pay for. */
+    static String toHex(byte[] digest) {
+        byte[] hex = new byte[digest.length * 2];
+        for (int i = 0; i < digest.length; i++) {
+            hex[2 * i] = DIGITS[(digest[i] >> 4) & 15];
+            hex[2 * i + 1] = DIGITS[digest[i] & 15];
+        }
+        return new String(hex, StandardCharsets.ISO_8859_1);
+    }
+
     private static String hex(String algorithm, Bytes text) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(text.unsafeArray()));
+            return toHex(MessageDigest.getInstance(algorithm).digest(text.unsafeArray()));
         } catch (NoSuchAlgorithmException e) {
             // Every Java platform has both.
             throw new IllegalStateException(algorithm, e);

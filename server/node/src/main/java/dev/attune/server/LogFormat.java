@@ -114,7 +114,10 @@ final class LogFormat extends Formatter {
 
     /** Control characters would let a value forge a line or steer a terminal. */
     private static void escape(StringBuilder line, String text) {
-        for (int i = 0; i < text.length(); i++) {
+        int plain = 0;
+        while (plain < text.length() && text.charAt(plain) >= ' ' && text.charAt(plain) != 0x7f) plain++;
+        line.append(text.substring(0, plain));
+        for (int i = plain; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '\n') line.append("\\n");
             else if (c == '\t') line.append(' ');

@@ -27,7 +27,7 @@ public final class FileKeys {
 
     /** The key of a file's pointer. */
     public static Bytes pointer(Coordinate file) {
-        return SystemKeys.of(application(file.environment(), file.application()) + ACTIVE + file.cluster() + "/"
+        return SystemKeys.of(ROOT + file.environment() + "/" + file.application() + ACTIVE + file.cluster() + "/"
                 + Names.toSegment(file.file()));
     }
 
@@ -93,7 +93,7 @@ public final class FileKeys {
     }
 
     private static String releasePath(Coordinate file) {
-        return application(file.environment(), file.application()) + RELEASE + file.cluster() + "/"
+        return ROOT + file.environment() + "/" + file.application() + RELEASE + file.cluster() + "/"
                 + Names.toSegment(file.file()) + "/";
     }
 

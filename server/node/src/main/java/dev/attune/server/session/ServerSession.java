@@ -42,6 +42,7 @@ import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.internal.http.WebSocketInternal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +52,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -356,16 +356,14 @@ final class ServerSession implements ClientFrame.Handler {
         return services.files()
                 .publisher()
                 .findWarnings(principal, file, done, services.workers())
-                .thenApply(found -> encode.apply(Stream.of(
-                                List.of(done.delivery().warning()),
-                                earlierWarnings,
-                                found,
-                                coded.list().stream()
-                                        .map(each -> each.message() + " [" + each.code() + "]")
-                                        .toList())
-                        .flatMap(List::stream)
-                        .filter(each -> !each.isEmpty())
-                        .toList()));
+                .thenApply(found -> {
+                    List<String> all = new ArrayList<>(List.of(done.delivery().warning()));
+                    all.addAll(earlierWarnings);
+                    all.addAll(found);
+                    coded.list().forEach(each -> all.add(each.message() + " [" + each.code() + "]"));
+                    all.removeIf(String::isEmpty);
+                    return encode.apply(all);
+                });
     }
 
     private boolean sendsWarnings() {

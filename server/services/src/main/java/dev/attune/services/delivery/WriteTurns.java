@@ -39,6 +39,7 @@ final class WriteTurns {
 
     /** See {@link CheckedDelivery#awaitTurn}. */
     void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        if (plan.listLocks().isEmpty()) return;
         findOpenWrite(plan).ifPresent(record -> awaitRecord(view, record));
         for (long number : rollouts.selectWrites(view, plan))
             awaitRecord(view, RolloutKeys.record(plan.environment(), number));
@@ -68,7 +69,7 @@ final class WriteTurns {
     }
 
     private static Optional<Bytes> findOpenWrite(ReleaseGate.AdmittedPlan plan) {
-        return plan.listLocks()
+        return plan.listLocks().stream()
                 .filter(RolloutLock::isOfWrite)
                 .findFirst()
                 .map(lock -> OpenWrites.toKey(plan.environment(), lock.rollout()));

@@ -281,13 +281,12 @@ public final class FileTuning {
     /** Returns the policies that may change a file. */
     private List<TuningPolicy> readActing() {
         try {
-            return policies.findInOverlayOf(snapshot.view(), file).stream()
-                    .map(PolicyFiles.Found::policy)
-                    .filter(TuningPolicy.class::isInstance)
-                    .map(TuningPolicy.class::cast)
-                    .filter(each -> each.mode() == Mode.AUTO || each.mode() == Mode.APPROVE)
-                    .filter(each -> each.action().file().equals(file.file()))
-                    .toList();
+            List<TuningPolicy> found = new ArrayList<>();
+            for (PolicyFiles.Found each : policies.findInOverlayOf(snapshot.view(), file))
+                if (each.policy() instanceof TuningPolicy policy
+                        && (policy.mode() == Mode.AUTO || policy.mode() == Mode.APPROVE)
+                        && policy.action().file().equals(file.file())) found.add(policy);
+            return found;
         } catch (AttuneException e) {
             // Policies that are too large to load must not prevent a rollback or an emergency release.
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;

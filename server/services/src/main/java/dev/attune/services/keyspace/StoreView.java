@@ -25,10 +25,14 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe.
  */
 public final class StoreView {
+    private static final int EMPTY_RANGES_MAX = 32;
+
     private final KeyspaceClient store;
     private final ReadLevel firstLevel;
     private final long startNanos;
     private final Set<String> seenApplications;
+    // Several checks of a write look for the same settings and policies, of which there are usually none.
+    private final Set<KeyRange> emptyRanges = new HashSet<>();
     private long revision;
     private boolean mayWait = true;
     private @Nullable Supplier<CompletableFuture<Boolean>> assumption;
@@ -77,14 +81,16 @@ public final class StoreView {
 
     /** Returns the first key of a range, without reading its value. */
     public Optional<Bytes> firstKey(KeyRange range) {
-        return firstKeys(range, 1).stream().findFirst();
+        return first(findKeys(range, 1)).map(KeyValue::key);
     }
 
     /** Returns the first keys of a range, without reading their values. */
     public List<Bytes> firstKeys(KeyRange range, int limit) {
-        return find(Operation.Range.of(range).withLimit(limit).withView(Operation.View.KEYS_ONLY)).stream()
-                .map(KeyValue::key)
-                .toList();
+        return findKeys(range, limit).stream().map(KeyValue::key).toList();
+    }
+
+    private List<KeyValue> findKeys(KeyRange range, int limit) {
+        return find(Operation.Range.of(range).withLimit(limit).withView(Operation.View.KEYS_ONLY));
     }
 
     private static Optional<KeyValue> first(List<KeyValue> found) {
@@ -92,8 +98,11 @@ public final class StoreView {
     }
 
     private List<KeyValue> find(Operation.Range range) {
+        if (emptyRanges.contains(range.range())) return List.of();
         KeyspaceClient.Found found = read(level -> store.found(range.atRevision(revision), level));
         if (revision == 0) revision = found.revision();
+        if (emptyRanges.size() == EMPTY_RANGES_MAX) emptyRanges.clear();
+        if (found.keyValues().isEmpty()) emptyRanges.add(range.range());
         return found.keyValues();
     }
 

@@ -146,7 +146,8 @@ final class ContentParser {
     }
 
     private static boolean refersToSecrets(StoredRelease stored) {
-        return stored.bindings().values().stream().anyMatch(SecretMarks::isSecret);
+        return !stored.bindings().isEmpty()
+                && stored.bindings().values().stream().anyMatch(SecretMarks::isSecret);
     }
 
     /** Nacos clients get the value of a reference. Returns the content with the encrypted values in place of their references. */

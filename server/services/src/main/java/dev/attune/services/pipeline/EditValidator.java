@@ -72,12 +72,15 @@ final class EditValidator {
 
     /** Checks the schemas that depend on several files of a batch, and returns the conditions under which the result holds. */
     List<Compare> checkTogether(List<ResolvedEdit> edits) {
-        boolean rollback = edits.stream().anyMatch(each -> each.edit() instanceof FileEdit.RollBack)
-                && edits.stream().allMatch(each -> each.newContent().isEmpty());
-        List<ResolvedEdit> changed = edits.stream()
-                .filter(each -> each.newContent().isPresent() || each.edit() instanceof FileEdit.Delete)
-                .toList();
-        if (rollback || changed.isEmpty()) return List.of();
+        boolean rollback = false;
+        boolean newContent = false;
+        List<ResolvedEdit> changed = new ArrayList<>();
+        for (ResolvedEdit each : edits) {
+            rollback |= each.edit() instanceof FileEdit.RollBack;
+            newContent |= each.newContent().isPresent();
+            if (each.newContent().isPresent() || each.edit() instanceof FileEdit.Delete) changed.add(each);
+        }
+        if ((rollback && !newContent) || changed.isEmpty()) return List.of();
         ImportSchemaChecker imports = checker.checkImports(changed.get(0).snapshot());
         for (ResolvedEdit each : changed)
             each.newContent()

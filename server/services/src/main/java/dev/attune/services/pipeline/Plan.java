@@ -16,6 +16,7 @@ import dev.attune.services.files.TunedKey;
 import dev.attune.services.rules.NextFile;
 import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.undo.Direction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +41,9 @@ record Plan(
         Set<Long> merged) {
     /** See {@link ReleaseGate.AdmittedPlan#isUrgent}. */
     boolean isUrgent() {
-        return batch.metadata().has(Exemption.EMERGENCY)
-                || files.stream().allMatch(each -> each.direction() == Direction.UNDO);
+        if (batch.metadata().has(Exemption.EMERGENCY)) return true;
+        for (PlannedEdit each : files) if (each.direction() != Direction.UNDO) return false;
+        return true;
     }
 
     /**
@@ -95,14 +97,16 @@ record Plan(
     }
 
     private List<NextFile> listNextFiles() {
-        return files.stream()
-                .map(PlannedEdit::resolved)
-                .filter(each -> !(each.edit() instanceof FileEdit.OfCanary))
-                .map(each -> new NextFile(
+        List<NextFile> next = new ArrayList<>();
+        for (PlannedEdit planned : files) {
+            ResolvedEdit each = planned.resolved();
+            if (!(each.edit() instanceof FileEdit.OfCanary))
+                next.add(new NextFile(
                         each.snapshot(),
                         Optional.ofNullable(each.content()).map(content -> content::parse),
-                        mayImport(each.bytes())))
-                .toList();
+                        mayImport(each.bytes())));
+        }
+        return next;
     }
 
     private static boolean mayImport(@Nullable Bytes content) {

@@ -281,18 +281,18 @@ public final class ReleaseGate {
 
         /** Returns the numbers of the rollouts that are changing one of the files. */
         public SortedSet<Long> findRunningRollouts() {
-            return listLocks()
+            return listLocks().stream()
                     .filter(lock -> !lock.isOfWrite())
                     .map(RolloutLock::rollout)
                     .collect(Collectors.toCollection(TreeSet::new));
         }
 
         /** Returns the locks that rollouts and open writes hold on the files, except for rollouts that the plan is merged into. */
-        public Stream<RolloutLock> listLocks() {
-            return files.stream()
-                    .flatMap(each -> each.pointer().stream())
-                    .flatMap(each -> each.locks().stream())
-                    .filter(lock -> !plan.merged().contains(lock.rollout()));
+        public List<RolloutLock> listLocks() {
+            List<RolloutLock> locks = new ArrayList<>();
+            for (FileSnapshot each : files) each.pointer().ifPresent(pointer -> locks.addAll(pointer.locks()));
+            locks.removeIf(lock -> plan.merged().contains(lock.rollout()));
+            return locks;
         }
 
         public String environment() {

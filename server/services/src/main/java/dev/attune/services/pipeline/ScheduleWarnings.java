@@ -69,7 +69,9 @@ public final class ScheduleWarnings {
 
     /** Checks the edits of a plan. Nobody reads the warnings of tuning. */
     static void checkWrite(StoreView view, Plan plan) {
-        if (plan.files().isEmpty() || plan.batch().metadata().kind() == ReleaseKind.TUNING) return;
+        if (plan.files().isEmpty()
+                || plan.batch().metadata().kind() == ReleaseKind.TUNING
+                || view.firstKey(ScheduledRelease.all()).isEmpty()) return;
         ScheduleWarnings warnings =
                 new ScheduleWarnings(view, plan.files().get(0).snapshot().file().environment());
         for (Plan.PlannedEdit each : plan.files())

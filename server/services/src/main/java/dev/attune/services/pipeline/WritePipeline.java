@@ -349,7 +349,7 @@ public final class WritePipeline {
     public PlannedWrites checkDraft(Batch batch) {
         return transactions.run(view -> {
             ReleaseGate.AdmittedPlan plan = admitWithoutWaiting(view, batch);
-            return plan.listLocks().findAny().isPresent() ? plan.toWrites(ReleaseMetadata.WAITING) : plan.toWrites();
+            return plan.listLocks().isEmpty() ? plan.toWrites() : plan.toWrites(ReleaseMetadata.WAITING);
         });
     }
 

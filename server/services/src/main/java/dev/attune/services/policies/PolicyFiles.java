@@ -28,7 +28,14 @@ public final class PolicyFiles {
 
     /** Returns the policies in the application and overlay of a file, in the order of their files. A file that cannot be parsed is left out. */
     public List<Found> findInOverlayOf(StoreView view, Coordinate file) {
+        if (!hasPolicyFiles(view, file)) return List.of();
         return read(view, PolicyTexts.sources(file.environment(), file.application(), file.cluster()));
+    }
+
+    /** Returns whether the application of a file may have a policy file. */
+    public static boolean hasPolicyFiles(StoreView view, Coordinate file) {
+        return view.firstKey(PolicyTexts.sourcesBelow(file.environment() + "/" + file.application() + "/"))
+                .isPresent();
     }
 
     /** Returns the policies in all overlays of one application, or of all applications if none is given. */

@@ -6,6 +6,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Audience;
@@ -159,7 +160,7 @@ public final class RuleChecker {
 
     /** Warns of the rules that a valid write adds without a target or takes the target from, and of keys that escape a rule. */
     public void checkWrite(List<NextFile> write) {
-        if (write.isEmpty()) return;
+        if (write.isEmpty() || (write.size() == 1 && isOutsideRules(write.get(0)))) return;
         Map<Coordinate, NextFile> next = new LinkedHashMap<>();
         write.forEach(each -> next.put(each.file(), each));
         String environment = write.get(0).file().environment();
@@ -175,20 +176,30 @@ public final class RuleChecker {
                 .ifPresent(each -> runSharedCheck(each.file(), shared::checkImporters));
     }
 
+    /** A quick test for the most common write. */
+    private static boolean isOutsideRules(NextFile next) {
+        Coordinate file = next.file();
+        StoreView view = next.snapshot().view();
+        return !isRule(file)
+                && !SharedRules.mayOverride(next)
+                && next.snapshot().settings().equals(FileSettings.NONE)
+                && !PolicyFiles.hasPolicyFiles(view, file)
+                && view.firstKey(FileSettings.all(file.environment(), file.application()))
+                        .isEmpty();
+    }
+
+    private static boolean isRule(Coordinate file) {
+        return PolicyTexts.isPolicy(file) || file.file().endsWith(FileSchema.SUFFIX);
+    }
+
     private void checkApplication(List<NextFile> own, Map<Coordinate, NextFile> next, SharedRules shared) {
         FileSnapshot any = own.get(0).snapshot();
         String environment = any.file().environment();
         String application = any.file().application();
         ApplicationFiles after = new ApplicationFiles(any.view(), environment, application, next);
         runSharedCheck(any.file(), () -> shared.checkOverrides(own, after));
-        boolean writesRule = own.stream()
-                .anyMatch(each ->
-                        PolicyTexts.isPolicy(each.file()) || each.file().file().endsWith(FileSchema.SUFFIX));
-        if (!writesRule
-                && after.settings().isEmpty()
-                && any.view()
-                        .firstKey(PolicyTexts.sourcesBelow(environment + "/" + application + "/"))
-                        .isEmpty()) return;
+        boolean writesRule = own.stream().anyMatch(each -> isRule(each.file()));
+        if (!writesRule && after.settings().isEmpty() && !PolicyFiles.hasPolicyFiles(any.view(), any.file())) return;
         // The application is being renamed or deleted, which reports its rules together.
         if (next.size() > 1 && after.list().isEmpty()) return;
         ApplicationFiles before = new ApplicationFiles(any.view(), environment, application, Map.of());

@@ -45,13 +45,17 @@ final class SharedRules {
     /** Compares the written files of one application with the rules of the files that they override. */
     void checkOverrides(List<NextFile> written, ApplicationFiles after) {
         List<Coordinate> files = written.stream()
-                .filter(each -> each.mayImport() || isProfileFile(each.file()))
+                .filter(SharedRules::mayOverride)
                 .map(NextFile::file)
                 .toList();
         if (files.isEmpty()) return;
         EscapedKeys keys = compareWithStored(after);
         for (Coordinate file : files)
             if (keys.isChecked(file)) listOverridden(file, after).forEach(shared -> checkOverride(file, shared, keys));
+    }
+
+    static boolean mayOverride(NextFile next) {
+        return next.mayImport() || isProfileFile(next.file());
     }
 
     /** Compares the written public files with the schemas of their importers. {@link EscapedKeys#check} covers an importer that is written too. */

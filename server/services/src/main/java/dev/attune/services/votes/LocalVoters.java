@@ -81,6 +81,7 @@ public final class LocalVoters {
     }
 
     private synchronized Set<String> listReconnecting(InstanceScope scope) {
+        if (lostNanos.isEmpty()) return Set.of();
         long now = System.nanoTime();
         return lostNanos.entrySet().stream()
                 .filter(each -> now - each.getValue() < RECONNECTION_NANOS && scope.includes(each.getKey()))

@@ -145,8 +145,8 @@ final class CommandReference {
             } else if (!repeated || (heading.isEmpty() && uses.getOrDefault(item(argument), 0L) < COMMON_USES_MIN)) {
                 own.add(item(argument));
             } else if (heading.isEmpty() || siblings <= COMMON_OPTIONS_MAX) {
-                links.add("`"
-                        + FormerNames.listPresentNames((OptionSpec) argument).get(0) + "`");
+                List<String> names = FormerNames.listPresentNames((OptionSpec) argument);
+                links.add("`" + (names.get(0).startsWith("--") ? String.join("` or `", names) : names.get(0)) + "`");
                 commonItems.add(item(argument));
             } else {
                 sharedItems

@@ -16,6 +16,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.crashes.LostConnections.Loss;
 import dev.attune.services.imports.ImportGraph;
+import dev.attune.services.imports.ImportListCache;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.instances.OpenCrashes;
@@ -63,6 +64,8 @@ public final class CrashDetector {
     private final Map<Suspicion, Integer> confirmations = new HashMap<>();
     // By environment, so that a round reads the audit log once.
     private final Map<String, RecentWrites> writes = new HashMap<>();
+    // An application is examined in every round for ten minutes.
+    private final ImportListCache imports = new ImportListCache();
 
     /** The deaths of a broken version do not confirm a suspicion against a write. */
     private record Suspicion(InstanceScope application, boolean offersUndo) {}
@@ -97,6 +100,7 @@ public final class CrashDetector {
         Set<InstanceScope> applications = local.listApplications();
         confirmations.keySet().removeIf(each -> !applications.contains(each.application));
         writes.clear();
+        if (applications.isEmpty()) imports.clear();
         for (InstanceScope each : applications) {
             try {
                 CrashReport found = findCrash(each).orElse(null);
@@ -192,8 +196,8 @@ public final class CrashDetector {
         return !connected.isEmpty() && recent.hasWriteBetween(files, lastLoss, Collections.max(connected.values()));
     }
 
-    private static Map<Coordinate, Pointer> findUsed(StoreView view, InstanceScope application) {
-        return new ImportGraph(view, application.environment())
+    private Map<Coordinate, Pointer> findUsed(StoreView view, InstanceScope application) {
+        return new ImportGraph(view, application.environment(), imports)
                 .findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()));
     }
 

@@ -8,7 +8,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.model.text.TextFile;
 import dev.attune.services.keyspace.StoreView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,9 +27,15 @@ import java.util.function.Function;
 public final class ImportGraph {
     private final StoreView view;
     private final String environment;
+    private final ImportListCache imports;
     private final Map<String, Map<Coordinate, Pointer>> applications = new HashMap<>();
 
     public ImportGraph(StoreView view, String environment) {
+        this(view, environment, new ImportListCache());
+    }
+
+    public ImportGraph(StoreView view, String environment, ImportListCache imports) {
+        this.imports = imports;
         this.view = view;
         this.environment = environment;
     }
@@ -82,10 +87,7 @@ public final class ImportGraph {
     }
 
     private List<FileName> listImports(Coordinate file, long number) {
-        return readRelease(file, number)
-                .filter(each -> TextFile.shown(each.release().text()).contains("import"))
-                .map(each -> ReferenceBinder.layer(file, each).imports())
-                .orElse(List.of());
+        return readRelease(file, number).map(each -> imports.list(file, each)).orElse(List.of());
     }
 
     /** Returns one file of each application in a range of file keys. It skips the releases of each application. */

@@ -1981,6 +1981,10 @@ export interface components {
             since?: string;
             /** @description Whether it makes the doctor fail at the cluster's compatibility level. */
             failsDoctor: boolean;
+            /** @description Absent if it is about the server cluster. */
+            environment?: string;
+            /** @description The affected applications; empty for the whole environment. */
+            applications?: string[];
         };
         ProfileRequest: {
             tried?: components["schemas"]["ProfileRequestTrial"][];

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Problem, call, read, responseCaches, toProblem, withQuery, type Query, type RequestOptions } from "./http";
+import { isRefusal, reportRead } from "./read-status";
 
 /** The last value that was read, and the failure since then, if any. */
 export interface Live<T> {
@@ -13,6 +14,9 @@ export interface Live<T> {
 export const ONCE = Infinity;
 
 const SECONDS = 5;
+
+/** A refresh counts as failed after this time, until its response arrives. */
+const OVERDUE_SECONDS = 20;
 
 type UrlFilter = (url: string) => boolean;
 
@@ -38,7 +42,10 @@ export function useLive<T>(path: string | undefined, query: Query = {}, seconds 
   return useReading(path && withQuery(path, query), (signal) => read<T>(path!, { query, signal }), seconds);
 }
 
-/** Polls with a function, one call at a time. A new identity drops the old value; `undefined` reads nothing. */
+/**
+ * Polls with a function, one call at a time. A new identity drops the old value; `undefined` reads nothing.
+ * The page and its dialog report the read while it is loading or failing, even if the caller uses only the value.
+ */
 export function useReading<T>(
   identity: unknown,
   load: (signal: AbortSignal) => Promise<T>,
@@ -58,6 +65,17 @@ export function useReading<T>(
     let expired = false;
     let running = false;
     let requested = false;
+    let loaded = false;
+    const fail = (failure: unknown) => {
+      if (stop.signal.aborted) return;
+      const problem = toProblem(failure);
+      setState((before) => ({ ...(before.identity === identity && before), identity, problem }));
+      reportRead(stop, isRefusal(failure) ? undefined : problem);
+    };
+    const schedule = (delaySeconds: number) => {
+      clearTimeout(timer);
+      timer = window.setTimeout(() => request(), delaySeconds * 1000);
+    };
     const poll = async () => {
       requested = running;
       if (running || document.hidden || stop.signal.aborted) return;
@@ -69,17 +87,26 @@ export function useReading<T>(
         responses.clear();
       }
       running = true;
+      const overdue = window.setTimeout(
+        () => loaded && fail(new Problem(0, "UNREACHABLE", "")),
+        OVERDUE_SECONDS * 1000,
+      );
       try {
         const value = await latest.current(stop.signal);
         if (stop.signal.aborted) return;
         setState({ identity, value, at: new Date() });
+        loaded = true;
+        reportRead(stop, undefined);
         if (seconds === ONCE) return responses.clear();
+        if (full) schedule(seconds);
       } catch (failure) {
         if (stop.signal.aborted) return;
-        setState((before) => ({ ...(before.identity === identity && before), identity, problem: toProblem(failure) }));
+        fail(failure);
+        schedule(isRefusal(failure) && seconds !== ONCE ? seconds : Math.min(seconds, SECONDS));
+      } finally {
+        clearTimeout(overdue);
       }
       running = false;
-      if (full) timer = window.setTimeout(() => request(), (seconds === ONCE ? SECONDS : seconds) * 1000);
       if (requested) void poll();
     };
     const request = (isOutdated?: UrlFilter) => {
@@ -88,6 +115,7 @@ export function useReading<T>(
       expired ||= !isOutdated;
       if (!isOutdated || outdated.length > 0) void poll();
     };
+    reportRead(stop, "loading");
     request();
     document.addEventListener("visibilitychange", () => request(), { signal: stop.signal });
     readers.add(request);
@@ -95,6 +123,7 @@ export function useReading<T>(
       stop.abort();
       clearTimeout(timer);
       readers.delete(request);
+      reportRead(stop, undefined);
     };
   }, [identity, seconds]);
 

@@ -1,9 +1,19 @@
+import { createContext } from "preact";
+import { useContext } from "preact/hooks";
 import type { ProblemList } from "./generated";
 import { api } from "./http";
 import { useLive, type Live } from "./live";
 
-/** The server's list of what is wrong. */
+const Context = createContext<Live<ProblemList> | undefined>(undefined);
+
+export const ProblemProvider = Context.Provider;
+
+/** Returns the server's list of what is wrong, which is read once for the whole page. */
 export function useProblems(): Live<ProblemList> {
+  return useContext(Context)!;
+}
+
+export function useProblemReading(): Live<ProblemList> {
   return useLive<ProblemList>(api`problems`);
 }
 

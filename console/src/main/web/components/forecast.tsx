@@ -1,4 +1,5 @@
 import type { VoteResponse } from "../api/generated";
+import type { Live } from "../api/live";
 import type { KeyStatus } from "../api/types";
 import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
@@ -35,6 +36,16 @@ export function Forecast({ vote }: { vote: VoteResponse }) {
         </Card>
       )}
     </>
+  );
+}
+
+/** A vote that may be pending or may have failed. */
+export function LiveForecast({ of: { value, problem } }: { of: Live<VoteResponse> }) {
+  if (value) return <Forecast vote={value} />;
+  return (
+    <Notice tone={problem ? "warning" : "idle"}>
+      <strong>{t.voteOfInstances}</strong> {problem ? t.notChecked : t.loading} {problem && localize(problem.message)}
+    </Notice>
   );
 }
 

@@ -1,13 +1,60 @@
-import type { ProblemList } from "../api/generated";
+import type { ProblemList, ProblemListEntry } from "../api/generated";
 import type { Live } from "../api/live";
-import { countProblems } from "../api/problems";
+import { countProblems, useProblems } from "../api/problems";
 import { Card } from "../ui/card";
 import { ErrorNotice } from "../ui/shown";
-import { Count, Pill } from "../ui/status";
+import { Count, Pill, Notice } from "../ui/status";
 import { Table } from "../ui/table";
 import { Ago } from "../ui/time";
+import { Button } from "../ui/button";
+import { usePortion } from "../ui/portion";
 import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
+import { at } from "./here";
+
+const NOTICES_MAX = 3;
+
+/** Returns the page on which a problem can be examined or solved. */
+function findPage({ code, subject, environment, applications = [] }: ProblemListEntry): string | undefined {
+  if (!environment) return undefined;
+  if (code.startsWith("rollout-")) return at.rollout(environment, Number(subject.split("/")[1]));
+  if (code === "channel-failing") return at.section(environment, "notifications");
+  return applications[0] && at.application(environment, applications[0]);
+}
+
+function ProblemLink({ of }: { of: ProblemListEntry }) {
+  const page = findPage(of);
+  return page && page !== location.pathname ? <Button label={t.details} href={page} /> : null;
+}
+
+interface NoticesProps {
+  env: string;
+  /** The files or applications that the user is working on. */
+  about: { application: string }[];
+  withAdvice?: boolean;
+}
+
+/** The problems of some applications, and those of their whole environment. */
+export function ProblemNotices({ env, about, withAdvice }: NoticesProps) {
+  const problems = (useProblems().value?.problems ?? []).filter(
+    ({ severity, environment, applications = [] }) =>
+      environment === env &&
+      (withAdvice || severity === "problem") &&
+      (applications.length === 0 || about.some(({ application }) => applications.includes(application))),
+  );
+  const [shown, more] = usePortion(problems, NOTICES_MAX);
+  return (
+    <>
+      {shown.map((problem) => (
+        <Notice tone={problem.severity === "problem" ? "failed" : "idle"} action={<ProblemLink of={problem} />}>
+          {localize(problem.what)}
+          <small class="block">{localize(problem.next)}</small>
+        </Notice>
+      ))}
+      {more}
+    </>
+  );
+}
 
 /** What is wrong, since when, and what to do. Shows nothing if all is well. */
 export function ProblemCard({ of, withAdvice }: { of: Live<ProblemList>; withAdvice?: boolean }) {
@@ -39,6 +86,7 @@ export function ProblemCard({ of, withAdvice }: { of: Live<ProblemList>; withAdv
             ),
           },
           { kind: "narrow soft", cell: ({ severity, since }) => severity === "problem" && since && <Ago at={since} /> },
+          { kind: "actions", cell: (problem) => <ProblemLink of={problem} /> },
         ]}
       />
     </Card>

@@ -1,6 +1,7 @@
-import { Fragment } from "preact";
+import { Fragment, type ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { EstateProvider, useEstateReading } from "../api/estate";
+import { ProblemProvider, useProblemReading } from "../api/problems";
 import { pageAt } from "../pages/pages";
 import { useEnvironmentNames } from "../components/environment";
 import { useHere, type Here } from "../components/here";
@@ -16,11 +17,18 @@ import { TopBar } from "./top-bar";
 export function Frame() {
   return (
     <EstateProvider value={useEstateReading()}>
-      <Layout />
-      <DialogHost />
+      <WithProblems>
+        <Layout />
+        <DialogHost />
+      </WithProblems>
       <ToastHost />
     </EstateProvider>
   );
+}
+
+/** A component of its own, so that a poll renders only the users of the list again. */
+function WithProblems({ children }: { children: ComponentChildren }) {
+  return <ProblemProvider value={useProblemReading()}>{children}</ProblemProvider>;
 }
 
 function Layout() {

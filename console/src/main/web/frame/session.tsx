@@ -37,7 +37,7 @@ export function Session({ children }: { children: ComponentChildren }) {
         {caller.problem?.status === 401 && <ExpiredDialog />}
       </>
     );
-  if (!caller.problem) return null;
+  if (!caller.problem) return <p class="waiting loading">{t.loading}</p>;
   return (
     <main class="login card stack">
       <Brand />

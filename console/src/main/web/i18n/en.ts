@@ -293,6 +293,8 @@ export const en = {
     INTERNAL: "The server failed.",
   },
   loading: "Loading…",
+  partlyLoaded: "Some data could not be loaded, so what you see may be incomplete or outdated.",
+  loadAgain: "Load again",
   notUpdating: (time: string) => `What you see is as of ${time} and not updating.`,
   actions: "Actions",
   firstPage: "First page",

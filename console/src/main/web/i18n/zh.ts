@@ -288,6 +288,8 @@ export const zh: Words = {
     INTERNAL: "服务端出错。",
   },
   loading: "加载中…",
+  partlyLoaded: "部分数据加载失败，当前内容可能不完整或已过时。",
+  loadAgain: "重新加载",
   notUpdating: (time) => `以下内容截至 ${time}，目前没有更新。`,
   actions: "操作",
   firstPage: "第一页",

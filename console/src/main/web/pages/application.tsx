@@ -19,6 +19,7 @@ import { Field } from "../ui/fields";
 import { FormValues } from "../ui/form";
 import { Menu } from "../ui/menu";
 import { Tabs } from "../components/tabs";
+import { ProblemNotices } from "../components/problems";
 import { Page } from "../ui/page";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
@@ -95,6 +96,7 @@ export function ApplicationPage({ env, app, query }: { env: string; app: string;
         ]}
       />
       <FreezeNotice env={env} />
+      <ProblemNotices env={env} about={[{ application: app }]} withAdvice />
       <UnreachableNotices of={instances.value} />
       {tab === "files" && (
         <Card>

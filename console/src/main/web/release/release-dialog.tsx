@@ -7,7 +7,7 @@ import { ONCE, useLive, useReading } from "../api/live";
 import { checkPermission } from "../api/rights";
 import type { ChangeDetails, Check } from "../api/types";
 import { ContentDiff } from "../components/difference";
-import { Forecast } from "../components/forecast";
+import { LiveForecast } from "../components/forecast";
 import { at, go } from "../components/here";
 import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
@@ -22,6 +22,7 @@ import { fully } from "../ui/time";
 import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../components/drafts";
+import { ProblemNotices } from "../components/problems";
 import { checkDraft } from "./editing";
 import { MissedVersions } from "./missed-versions";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
@@ -124,6 +125,7 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
         </Notice>
       )}
       {checks.problem && <ErrorNotice problem={checks.problem} />}
+      <ProblemNotices env={env} about={files} />
       {selected.length > 2 && <strong>{t.fileCount(selected.length)}</strong>}
       {shown.map((draft, i) => (
         <DraftReview key={at.file(draft.file)} draft={draft} check={checks.value?.[i]} refused={refused} />
@@ -179,7 +181,7 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
 
 /** The release does not wait for this dry run, because it has its own vote. */
 function DraftForecast({ env, drafts }: { env: string; drafts: Draft[] }) {
-  const { value, problem } = useReading(
+  const vote = useReading(
     drafts,
     (signal) => {
       const edits = drafts.map(({ file, base, content }) => toFileEdit(file, base.release, content));
@@ -187,11 +189,7 @@ function DraftForecast({ env, drafts }: { env: string; drafts: Draft[] }) {
     },
     ONCE,
   );
-  return (
-    <Forecast
-      vote={value ?? { outcome: "unchecked", summary: problem ? `not checked: ${problem.message}` : t.loading }}
-    />
-  );
+  return <LiveForecast of={vote} />;
 }
 
 export function releaseLabel(env: string, plan: Plan): string {

@@ -19,6 +19,11 @@ export class Store<T> {
 
 export function useStore<T>(store: Store<T>): T {
   const [, redraw] = useState({});
-  useLayoutEffect(() => store.subscribe(() => redraw({})), [store]);
-  return store.value;
+  const rendered = store.value;
+  useLayoutEffect(() => {
+    // The effect of another component may have changed the value since this one was rendered.
+    if (store.value !== rendered) redraw({});
+    return store.subscribe(() => redraw({}));
+  }, [store]);
+  return rendered;
 }

@@ -7,6 +7,7 @@ import { opened } from "./dialog-state";
 import { Field } from "./fields";
 import { Form, FormValues, type FormProps } from "./form";
 import { ErrorNotice } from "./shown";
+import { FailedReadNotice, LoadingLabel } from "./read-status";
 import { useStore } from "../state/store";
 
 /** Shows a dialog in place of the one that is open. */
@@ -62,9 +63,13 @@ export function Dialog({ title, kind, close = closeDialog, children }: DialogPro
     >
       <header class="row">
         <h2 class="grow">{title}</h2>
+        <LoadingLabel />
         <Button iconOnly icon="close" label={t.close} onClick={close} />
       </header>
-      <div class="stack">{children}</div>
+      <div class="stack">
+        {kind !== "palette" && <FailedReadNotice />}
+        {children}
+      </div>
     </dialog>
   );
 }

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { FailedReadNotice, LoadingLabel } from "./read-status";
 
 interface PageProps {
   title: string;
@@ -37,7 +38,9 @@ export function Page({ title, crumbs = [], status, actions, children }: PageProp
           </div>
         </div>
         <div class="row">{actions}</div>
+        <LoadingLabel />
       </header>
+      <FailedReadNotice />
       {children}
     </main>
   );

@@ -15,6 +15,7 @@ import { showToast } from "../../ui/toast";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
 import { ChannelDialog } from "./channel-dialog";
+import { ProblemNotices } from "../../components/problems";
 
 const DELIVERY_TONES = { pending: "active", delivered: "done", failed: "failed" } as const;
 const DESTINATIONS = api`notifications/destinations`;
@@ -34,6 +35,7 @@ export function NotificationsPage({ env }: { env: string }) {
         />
       }
     >
+      <ProblemNotices env={env} about={[]} />
       {forbidden ? (
         <Notice tone="idle">{forbidden}</Notice>
       ) : (

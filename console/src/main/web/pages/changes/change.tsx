@@ -9,8 +9,9 @@ import { useSeen } from "../../api/seen";
 import type { Change, ChangeDetails, InstancePage } from "../../api/types";
 import { ContentDiff } from "../../components/difference";
 import { at } from "../../components/here";
-import { Forecast } from "../../components/forecast";
+import { LiveForecast } from "../../components/forecast";
 import { UnreachableNotices } from "../../components/instances";
+import { ProblemNotices } from "../../components/problems";
 import { summarizeKeys } from "../../flags/changes";
 import { PlanSummary } from "../../release/plan-summary";
 import { DeletionNotice, changesSecret } from "../../release/rollback-dialog";
@@ -43,7 +44,8 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
       .map(fileLabel),
   );
   const [shownEdits, moreEdits] = usePortion(change?.edits ?? [], 20);
-  const required = countApprovals(useEnvironment(env), change?.edits ?? []);
+  const environment = useEnvironment(env);
+  const required = countApprovals(environment, change?.edits ?? []);
   const needed =
     change?.state === "RELEASED" || change?.state === "RELEASING"
       ? Math.min(required, change.approvers.length)
@@ -95,12 +97,16 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
                 <Notice tone="active">{line}</Notice>
               ))}
             {open && outdated.size === 0 && !wasRolledBack(change!) && <VoteNotice env={env} id={id} digest={digest} />}
+            {open && <ProblemNotices env={env} about={edits} />}
             {due && <Notice tone="active">{t.due(fully(new Date(due)))}</Notice>}
             <div class="fields">
               <Stat label={t.author} value={author}>
                 <Ago at={created} />
               </Stat>
-              <Stat label={t.approvals} value={needed === 0 ? t.notRequired : t.countOf(approvers.length, needed)}>
+              <Stat
+                label={t.approvals}
+                value={environment && (needed === 0 ? t.notRequired : t.countOf(approvers.length, needed))}
+              >
                 <span class="row">
                   {approvers.map((name) => (
                     <Pill tone="done" label={name} hint={t.decisionOutcomes.APPROVED} />
@@ -138,8 +144,8 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
 /** What the running instances say about a content. They are asked once for each content, because that costs them work. */
 function VoteNotice({ env, id, digest }: { env: string; id: string; digest: string | undefined }) {
   const path = api`envs/${env}/changes/${id}/vote`;
-  const vote = useReading(`${path} ${digest}`, (signal) => read<VoteResponse>(path, { signal }), ONCE).value;
-  return vote ? <Forecast vote={vote} /> : null;
+  const vote = useReading(`${path} ${digest}`, (signal) => read<VoteResponse>(path, { signal }), ONCE);
+  return <LiveForecast of={vote} />;
 }
 
 function PlanCard({ env, change, open }: { env: string; change: ChangeDetails; open: boolean }) {

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { useEnvironments } from "../../api/estate";
+import { useEnvironments, useEstate } from "../../api/estate";
 import { fileLabel, locate, readVersion } from "../../api/files";
 import { api, call, invalidInput } from "../../api/http";
 import { useLive } from "../../api/live";
@@ -63,6 +63,7 @@ export function CompareButton({ env, scope }: { env: string; scope: Partial<Coor
 export function ComparePage({ env, query }: { env: string; query: URLSearchParams }) {
   const { application, cluster, file } = Object.fromEntries(query);
   const sources = useSources(env, undefined);
+  const estate = useEstate();
   const from = query.get("from") ?? sources[0] ?? "";
   const applications = [
     ...new Set(
@@ -82,7 +83,7 @@ export function ComparePage({ env, query }: { env: string; query: URLSearchParam
     return (
       <Page title={t.promotion}>
         <Card>
-          <Empty text={t.needsSecondEnvironment} />
+          <Shown of={estate}>{() => <Empty text={t.needsSecondEnvironment} />}</Shown>
         </Card>
       </Page>
     );

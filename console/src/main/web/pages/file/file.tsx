@@ -16,6 +16,7 @@ import { Card } from "../../ui/card";
 import { openDialog } from "../../ui/dialog";
 import { Menu } from "../../ui/menu";
 import { Tabs } from "../../components/tabs";
+import { ProblemNotices } from "../../components/problems";
 import { Page } from "../../ui/page";
 import { Shown } from "../../ui/shown";
 import { Notice, Pill } from "../../ui/status";
@@ -38,7 +39,8 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
   const importers = useImporters(file);
   const canary = useLive<{ rules: CanaryRule[] }>(release ? `${filePath(file)}/gray` : undefined, { cluster });
   const rules = canary.value?.rules ?? [];
-  const overlays = useFiles(env, app).value?.files.filter((other) => other.file === file.file) ?? [];
+  const listing = useFiles(env, app);
+  const overlays = listing.value?.files.filter((other) => other.file === file.file) ?? [];
   const rollout = useRolloutOf([file]);
   const rejected = instances?.counts.some((count) => count.release === release && count.state === "rejected");
   const tabs = [
@@ -65,6 +67,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
     >
       <Tabs tabs={tabs} chosen={tab} />
       <FreezeNotice env={env} />
+      <ProblemNotices env={env} about={[file]} />
       <UnreachableNotices of={instances} />
       {rollout && (
         <Notice tone="active" action={<Button label={t.open} href={at.rollout(env, rollout.number)} />}>
@@ -91,7 +94,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
           {() => <CanaryRules file={file} stable={release} rules={rules} />}
         </Shown>
       )}
-      {tab === "overlays" && <Overlays file={file} overlays={overlays} />}
+      {tab === "overlays" && <Shown of={listing}>{() => <Overlays file={file} overlays={overlays} />}</Shown>}
       {tab === "settings" && <FileSettingsForm file={file} />}
     </Page>
   );

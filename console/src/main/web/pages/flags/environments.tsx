@@ -40,7 +40,7 @@ export function FlagsByEnvironment({ application }: { application: string }) {
   const names = useEnvironmentNames().filter((env) =>
     environments.some(({ name, applications }) => name === env && applications.includes(application)),
   );
-  const live = useReading([application, ...names].join(" "), (signal) =>
+  const live = useReading(environments.length > 0 ? [application, ...names].join(" ") : undefined, (signal) =>
     Promise.all(names.map((env) => readFlags(env, application, signal))),
   );
   return (

@@ -10,6 +10,7 @@ import { FreezeNotice } from "../../components/environment";
 import { at, setQuery } from "../../components/here";
 import { nameRules } from "../../components/new-file";
 import { Tabs } from "../../components/tabs";
+import { ProblemNotices } from "../../components/problems";
 import { useCheck, useEditing } from "../../release/editing";
 import { MergeNotice } from "../../release/merge-notice";
 import { ReleaseBar } from "../../release/release-bar";
@@ -90,6 +91,7 @@ export function FlagsPage({ env, query }: { env: string; query: URLSearchParams 
       />
       {tab === "flags" && <FreezeNotice env={env} />}
       {tab === "flags" && <ProviderNotice env={env} />}
+      <ProblemNotices env={env} about={[file]} />
       <Shown of={owners}>
         {() =>
           tab === "environments" ? (

@@ -4,6 +4,7 @@ import type { CrashInfo } from "../../api/generated";
 import { withQuery } from "../../api/http";
 import { currentUser } from "../../api/rights";
 import type { Change } from "../../api/types";
+import { useReadStatus } from "../../api/read-status";
 import { EnvironmentName } from "../../components/environment";
 import { at } from "../../components/here";
 import { rolloutStatus } from "../../components/rollouts";
@@ -62,10 +63,7 @@ export function Attention({ estate, inventory, mayBeClear }: Props) {
   ];
   if (items.length === 0 && !mayBeClear) return null;
   return (
-    <Card
-      title={t.needsAttention}
-      extra={items.length > 0 ? <Count of={items.length} /> : <Pill tone="done" label={t.allClear} />}
-    >
+    <Card title={t.needsAttention} extra={items.length > 0 ? <Count of={items.length} /> : <AllClear />}>
       <Table
         dense
         rows={items}
@@ -85,6 +83,11 @@ export function Attention({ estate, inventory, mayBeClear }: Props) {
       />
     </Card>
   );
+}
+
+function AllClear() {
+  const { loading, failure } = useReadStatus();
+  return loading || failure ? null : <Pill tone="done" label={t.allClear} />;
 }
 
 function listPending({ environments, rejections, changes, rollouts, policies }: Estate, reviews: Change[]): Item[] {

@@ -2,7 +2,7 @@ import type { EnvironmentSummary } from "../../api/generated";
 import { api, read, type Query } from "../../api/http";
 import { useReading, useRetained, type Live } from "../../api/live";
 import { currentUser } from "../../api/rights";
-import type { Change, InstanceCount, InstancePage, Policy } from "../../api/types";
+import type { Change, InstanceCount, InstancePage } from "../../api/types";
 
 const RESTARTS_MAX = 200;
 
@@ -16,13 +16,12 @@ export interface Inventory {
   restarts: InstancePage;
   /** The change requests that name the user as a reviewer. */
   reviews: Change[];
-  policies: Policy[];
 }
 
 export function useInventory(environments: string[]): Live<Inventory[]> {
   const load = async (env: string, signal: AbortSignal): Promise<Inventory> => {
     const instances = (query: Query) => read<InstancePage>(api`envs/${env}/instances`, { query, signal });
-    const [{ newest }, { counts }, restarts, { changes: reviews }, { policies }] = await Promise.all([
+    const [{ newest }, { counts }, restarts, { changes: reviews }] = await Promise.all([
       read<EnvironmentSummary>(api`envs/${env}/summary`, { signal }),
       instances({ limit: 1 }),
       instances({ effect: "restart_required", limit: RESTARTS_MAX }),
@@ -30,8 +29,6 @@ export function useInventory(environments: string[]): Live<Inventory[]> {
         query: { state: "REVIEW", reviewer: currentUser.value?.name },
         signal,
       }),
-      // The overview is still useful without the policies.
-      read<{ policies: Policy[] }>(api`envs/${env}/tune`, { signal }).catch(() => ({ policies: [] })),
     ]);
     return {
       env,
@@ -39,7 +36,6 @@ export function useInventory(environments: string[]): Live<Inventory[]> {
       counts,
       restarts,
       reviews,
-      policies,
     };
   };
   return useRetained(

@@ -1,7 +1,9 @@
 import { useState } from "preact/hooks";
 import { useEnvironments, useEstate } from "../../api/estate";
-import { api } from "../../api/http";
-import { ONCE, useLive, type Live } from "../../api/live";
+import { api, read } from "../../api/http";
+import { ONCE, useLive, type Live, useReading } from "../../api/live";
+import { isRefusal } from "../../api/read-status";
+import type { Policy } from "../../api/types";
 import { at } from "../../components/here";
 import { UnreachableNotices, sumInstances } from "../../components/instances";
 import { prefer, preferences } from "../../state/preferences";
@@ -28,6 +30,8 @@ interface Props {
 export function ApplicationMatrix({ env, environments, inventory, portion }: Props) {
   const [filter, setFilter] = useState("");
   const known = useEnvironments().filter(({ name }) => environments.includes(name));
+  const estate = useEstate();
+  const policies = usePolicies(environments);
   const isFavorite = (app: string) => preferences.favorites.includes(app);
   const applications = [...new Set(known.flatMap((environment) => environment.applications))].sort(
     (a, b) => Number(isFavorite(b)) - Number(isFavorite(a)) || a.localeCompare(b),
@@ -52,7 +56,7 @@ export function ApplicationMatrix({ env, environments, inventory, portion }: Pro
             rows={applications.filter((app) => matchesFilter(filter, app))}
             rowKey={(app) => app}
             portion={portion}
-            empty={t.noApplications}
+            empty={estate.value && t.noApplications}
             columns={[
               {
                 title: t.application,
@@ -80,7 +84,12 @@ export function ApplicationMatrix({ env, environments, inventory, portion }: Pro
                 return {
                   title: name,
                   labeled: true,
-                  cell: (app) => (column ? <Cell app={app} inventory={column} /> : <small aria-busy="true">…</small>),
+                  cell: (app) =>
+                    column ? (
+                      <Cell app={app} inventory={column} policies={policies} />
+                    ) : (
+                      <small aria-busy="true">…</small>
+                    ),
                 };
               }),
               {
@@ -99,11 +108,32 @@ export function ApplicationMatrix({ env, environments, inventory, portion }: Pro
   );
 }
 
+/** Reads the tuning policies separately, because the table is still useful without them. */
+function usePolicies(environments: string[]): Policy[] {
+  const load = (env: string, signal: AbortSignal) =>
+    read<{ policies: Policy[] }>(api`envs/${env}/tune`, { signal }).catch((failure: unknown) => {
+      if (!isRefusal(failure)) throw failure;
+      return { policies: [] };
+    });
+  const lists = useReading(
+    environments.join(),
+    (signal) => Promise.all(environments.map((env) => load(env, signal))),
+    15,
+  );
+  return lists.value?.flatMap(({ policies }) => policies) ?? [];
+}
+
 function Owner({ env, app }: { env: string; app: string }) {
   return <>{useLive<{ owner: string }>(api`envs/${env}/apps/${app}`, {}, ONCE).value?.owner}</>;
 }
 
-function Cell({ app, inventory: { env, newest, counts, restarts, policies } }: { app: string; inventory: Inventory }) {
+interface CellProps {
+  app: string;
+  inventory: Inventory;
+  policies: Policy[];
+}
+
+function Cell({ app, inventory: { env, newest, counts, restarts }, policies }: CellProps) {
   const isOwn = ({ application }: { application: string }) => application === app;
   const rollout = useEstate().value?.rollouts.find(
     ({ environment, files }) => environment === env && files.some(isOwn),
@@ -121,9 +151,9 @@ function Cell({ app, inventory: { env, newest, counts, restarts, policies } }: {
         <small class="block">{instances > 0 && t.instanceCount(instances)}</small>
       </a>
       {rollout && <Pill {...rolloutStatus(rollout)} />}
-      {policies.some((policy) => isOwn(policy) && policyStatus(policy).tone === "tuned") && (
-        <Pill tone="tuned" label={t.autoTuned} />
-      )}
+      {policies.some(
+        (policy) => policy.environment === env && isOwn(policy) && policyStatus(policy).tone === "tuned",
+      ) && <Pill tone="tuned" label={t.autoTuned} />}
       {rejected > 0 && <Pill tone="failed" label={t.rejectedCount(rejected)} />}
       {restarts.instances.some(isOwn) && <Pill tone="warning" label={t.keyEffect.restart_required} />}
     </div>

@@ -4,7 +4,7 @@ import { checkPermission } from "../../api/rights";
 import { FreezeNotice, useEnvironmentNames } from "../../components/environment";
 import { at } from "../../components/here";
 import { NewFileDialog } from "../../components/new-file";
-import { ProblemCard } from "../../components/problems";
+import { ProblemCard, ProblemNotices } from "../../components/problems";
 import { exportPath } from "../../transfer/archive";
 import { CloneDialog, ImportDialog } from "../../transfer/import";
 import { Button } from "../../ui/button";
@@ -75,6 +75,7 @@ export function ApplicationsPage({ env }: { env: string }) {
       }
     >
       <FreezeNotice env={env} />
+      <ProblemNotices env={env} about={[]} />
       <ApplicationMatrix env={env} environments={[env]} inventory={useInventory([env])} portion={50} />
     </Page>
   );

@@ -8,6 +8,7 @@ import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
 import { RolloutTable, rolloutStatus } from "../../components/rollouts";
 import { openDrafts } from "../../components/drafts";
+import { ProblemNotices } from "../../components/problems";
 import { MoveCards, type Move } from "../../release/rollback-dialog";
 import { UndoDialog } from "../../release/undo-dialog";
 import { Button } from "../../ui/button";
@@ -63,6 +64,7 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
           <>
             <OutcomeNotices rollout={now} instances={instances} />
             <UnreachableNotices of={reach.value} />
+            <ProblemNotices env={env} about={now.files} />
             <Stages rollout={now} />
             <Guards rollout={now} />
             <div class="columns">

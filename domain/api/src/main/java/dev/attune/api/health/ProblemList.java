@@ -19,7 +19,10 @@ public record ProblemList(
             @JsonPropertyDescription("What to do.") String next,
             @JsonPropertyDescription("When it was first seen.") @Nullable String since,
             @JsonPropertyDescription("Whether it makes the doctor fail at the cluster's compatibility level.")
-                    boolean failsDoctor) {
+                    boolean failsDoctor,
+            @JsonPropertyDescription("Absent if it is about the server cluster.") @Nullable String environment,
+            @JsonPropertyDescription("The affected applications; empty for the whole environment.") @Nullable
+                    List<String> applications) {
         public static Entry of(Finding finding, @Nullable String since, boolean counts) {
             return new Entry(
                     finding.severity().word(),
@@ -28,7 +31,16 @@ public record ProblemList(
                     finding.what(),
                     finding.next(),
                     since,
-                    counts && finding.severity() == Finding.Severity.PROBLEM);
+                    counts && finding.severity() == Finding.Severity.PROBLEM,
+                    null,
+                    null);
+        }
+
+        /** Returns a copy that names what it is about. An empty environment stands for the server cluster. */
+        public Entry withScope(String environment, List<String> applications) {
+            if (environment.isEmpty()) return this;
+            return new Entry(
+                    severity, code, subject, what, next, since, failsDoctor, environment, List.copyOf(applications));
         }
     }
 }

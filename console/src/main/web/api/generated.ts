@@ -47,9 +47,11 @@ export interface components {
             records: components["schemas"]["AuditPageEntry"][];
             /**
              * Format: int64
-             * @description The start of the next page; null on the last page.
+             * @description The start of the next page; null on the last page. Other pages can be short or empty too.
              */
             before?: number | null;
+            /** @description Present on the last page if retention has removed a part of the period: the time of the oldest record. */
+            retainedSince?: string;
         };
         AuditPageEntry: {
             /** Format: int64 */
@@ -1189,6 +1191,8 @@ export interface components {
             delivery?: string;
             /** @description The other applications whose instances got it through an import. */
             importers?: string[];
+            /** @description True if further importers may have got it, whose names are not stored; otherwise absent. */
+            moreImporters?: boolean;
         };
         HistorySettingsRequest: {
             /** Format: int64 */
@@ -2435,6 +2439,8 @@ export interface components {
         SearchResponse: {
             hits: components["schemas"]["SearchResponseHit"][];
             truncated: boolean;
+            /** @description The start of the next page; absent on the last page. Other pages can be short or empty too. */
+            after?: string;
         };
         SearchResponseHit: {
             owner: string;

@@ -4,10 +4,7 @@ import { api, read, type Query } from "./http";
 export type Write = HistoryPageWrite & { environment: string };
 export type History = Omit<HistoryPage, "writes"> & { writes: Write[] };
 
-/** The server ends a page early if it has to skip much of the audit log. */
-const REQUESTS_MAX = 5;
-
-/** Reads about `limit` writes of an environment, newest first. */
+/** Reads about `limit` writes of an environment, newest first. The server can end a page early. */
 export async function readHistory(
   environment: string,
   query: Query & { limit: number },
@@ -15,11 +12,11 @@ export async function readHistory(
 ): Promise<History> {
   const writes: Write[] = [];
   let before = query.before;
-  for (let requests = 1; ; requests++) {
+  for (;;) {
     const page = await read<HistoryPage>(api`envs/${environment}/history`, { query: { ...query, before }, signal });
     writes.push(...page.writes.map((write) => ({ ...write, environment })));
     before = page.before;
-    if (!before || writes.length >= query.limit || requests === REQUESTS_MAX) return { ...page, writes };
+    if (!before || writes.length >= query.limit) return { ...page, writes };
   }
 }
 

@@ -958,6 +958,8 @@ export const en = {
   },
   approvedBy: (names: string) => `approved by ${names}`,
   releasedBy: (name: string) => `released by ${name}`,
+  recordsLeft: (count: number) => `Searching ${count} older records…`,
+  moreImporters: ", and possibly others",
   importedBy: (names: string) => `imported by ${names}`,
   importingInstances: (count: number) => `Imported by ${many(count, "instance")}`,
   andMore: (count: number) => `and ${count} more`,

@@ -918,6 +918,8 @@ export const zh: Words = {
   },
   approvedBy: (names) => `由 ${names} 批准`,
   releasedBy: (name) => `由 ${name} 发布`,
+  recordsLeft: (count) => `正在搜索更早的 ${count} 条记录…`,
+  moreImporters: "，可能还有其他应用",
   importedBy: (names) => `被 ${names} 导入`,
   importingInstances: (count) => `被 ${count} 个实例导入`,
   andMore: (count) => `另有 ${count} 项`,

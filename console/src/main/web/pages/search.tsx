@@ -1,6 +1,6 @@
 import { fileLabel } from "../api/files";
-import { api } from "../api/http";
-import { ONCE, useLive } from "../api/live";
+import { api, read } from "../api/http";
+import { ONCE, useReading } from "../api/live";
 import type { Hit } from "../api/types";
 import { EnvironmentName } from "../components/environment";
 import { at, setQuery } from "../components/here";
@@ -8,7 +8,7 @@ import { Card } from "../ui/card";
 import { Field } from "../ui/fields";
 import { Page } from "../ui/page";
 import { Shown } from "../ui/shown";
-import { Table } from "../ui/table";
+import { Pager, Table } from "../ui/table";
 import { t } from "../i18n/words";
 
 /** The characters that are shown on each side of a match. */
@@ -16,7 +16,8 @@ const CONTEXT = 80;
 
 export function SearchPage({ query }: { query: URLSearchParams }) {
   const q = query.get("q") ?? "";
-  const found = useLive<{ hits: Hit[]; truncated: boolean }>(q ? api`search` : undefined, { q }, ONCE);
+  const after = query.get("after") ?? undefined;
+  const found = useReading(q ? `${after} ${q}` : undefined, (signal) => readHits(q, after, signal), ONCE);
   return (
     <Page title={t.search}>
       <Field
@@ -24,7 +25,7 @@ export function SearchPage({ query }: { query: URLSearchParams }) {
         type="search"
         label={t.find}
         initial={q}
-        onChange={(event) => setQuery({ q: event.currentTarget.value }, "push")}
+        onChange={(event) => setQuery({ q: event.currentTarget.value, after: undefined }, "push")}
       />
       {q && (
         <Card>
@@ -49,10 +50,24 @@ export function SearchPage({ query }: { query: URLSearchParams }) {
               </div>
             )}
           </Shown>
+          <Pager current={after} next={found.value?.after} onChange={(next) => setQuery({ after: next }, "push")} />
         </Card>
       )}
     </Page>
   );
+}
+
+interface Hits {
+  hits: Hit[];
+  truncated: boolean;
+  after?: string;
+}
+
+/** Reads the next page that has hits. A list that continues on another page is not incomplete. */
+async function readHits(q: string, after: string | undefined, signal: AbortSignal): Promise<Hits> {
+  const page = await read<Hits>(api`search`, { query: { q, after }, signal });
+  if (!page.after) return page;
+  return page.hits.length > 0 ? { ...page, truncated: false } : readHits(q, page.after, signal);
 }
 
 /** Shows the first match, and shortens a long text around it. */

@@ -6,6 +6,7 @@ import { at } from "../components/here";
 import { ValueChange } from "../components/values";
 import { Button } from "../ui/button";
 import { openDialog } from "../ui/dialog";
+import { usePortion } from "../ui/portion";
 import { Notice, Pill, type Tone } from "../ui/status";
 import { Table } from "../ui/table";
 import { Time, clock, fully } from "../ui/time";
@@ -115,6 +116,17 @@ export function HistoryGaps({ of }: { of: History | undefined }) {
   );
 }
 
+function Importers({ names, incomplete }: { names: string[]; incomplete?: boolean }) {
+  const [shown, more] = usePortion(names, 50);
+  return (
+    <span>
+      {t.importedBy(shown.join(", "))}
+      {incomplete && t.moreImporters}
+      {more}
+    </span>
+  );
+}
+
 function WriteDetails({ write, mixed }: { write: Write; mixed?: boolean }) {
   const { environment, message, files, moreFiles, rollout, change, steps, since, importers, delivery, reason } = write;
   return (
@@ -133,7 +145,7 @@ function WriteDetails({ write, mixed }: { write: Write; mixed?: boolean }) {
       )}
       <small class="origin">
         {steps && since && <span>{t.repeated(steps, clock(new Date(since)))}</span>}
-        {importers && <span>{t.importedBy(importers.join(", "))}</span>}
+        {importers && <Importers names={importers} incomplete={write.moreImporters} />}
         {delivery && <span>{localize(delivery)}</span>}
         {change && <a href={at.change(environment, change)}>{t.change}</a>}
         {rollout && (

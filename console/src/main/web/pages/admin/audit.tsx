@@ -1,6 +1,6 @@
 import { fileLabel, filePath } from "../../api/files";
-import { api, read } from "../../api/http";
-import { ONCE, useLive, useReading } from "../../api/live";
+import { read } from "../../api/http";
+import { ONCE, useReading } from "../../api/live";
 import type { AuditRecord, Coordinate, Releases } from "../../api/types";
 import { at, setQuery } from "../../components/here";
 import { Card } from "../../ui/card";
@@ -8,8 +8,9 @@ import { Field } from "../../ui/fields";
 import { Page } from "../../ui/page";
 import { usePortion } from "../../ui/portion";
 import { Shown } from "../../ui/shown";
+import { Notice } from "../../ui/status";
 import { Pager, Table } from "../../ui/table";
-import { Time, parseLocalTime } from "../../ui/time";
+import { Time, fully, parseLocalTime } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
 import { trimSentence } from "../policies/status";
@@ -22,18 +23,25 @@ import {
   type AuditedAccess,
   type AuditedFile,
 } from "./audit-rows";
+import { useAuditSearch } from "./audit-search";
+
+const ACTIONS = ["secret.read", "file.", "change.", "token.", "group.", "user.", "login"];
 
 export function AuditPage({ query }: { query: URLSearchParams }) {
-  const { who, target, from = "", to = "", before } = Object.fromEntries(query);
-  const page = useLive<{ records: AuditRecord[]; before?: number }>(
-    api`audit`,
-    { who, target, from: parseLocalTime(from), to: parseLocalTime(to), limit: 100, before },
-    15,
-  );
+  const { who, action, target, from = "", to = "", before } = Object.fromEntries(query);
+  const [page, left] = useAuditSearch({
+    who,
+    action,
+    target,
+    from: parseLocalTime(from),
+    to: parseLocalTime(to),
+    before,
+  });
   const filter = (name: string, label: string, type = "text") => (
     <Field
       label={label}
       type={type}
+      suggestions={name === "action" ? ACTIONS : undefined}
       initial={query.get(name) ?? ""}
       onChange={(event) => setQuery({ [name]: event.currentTarget.value, before: undefined })}
     />
@@ -42,11 +50,16 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
     <Page title={t.audit}>
       <div class="fields">
         {filter("who", t.author)}
+        {filter("action", t.action)}
         {filter("target", t.target)}
         {filter("from", t.startTime, "datetime-local")}
         {filter("to", t.endTime, "datetime-local")}
       </div>
+      {page.value?.retainedSince && (
+        <Notice tone="warning">{t.historyRetainedSince(fully(new Date(page.value.retainedSince)))}</Notice>
+      )}
       <Card>
+        {left !== undefined && <p role="status">{t.recordsLeft(left)}</p>}
         <Shown of={page}>
           {({ records, before: older }) => (
             <>

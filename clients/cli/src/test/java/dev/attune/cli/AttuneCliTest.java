@@ -85,7 +85,7 @@ final class AttuneCliTest {
                 .isZero();
 
         assertThat(seen.get(0).call())
-                .isEqualTo("GET /api/v1/audit?limit=50&before=0&who=li%20%26%20co&from=2026-01-01T00%3A00%3A00Z");
+                .isEqualTo("GET /api/v1/audit?who=li%20%26%20co&from=2026-01-01T00%3A00%3A00Z&limit=50&before=0");
     }
 
     @Test

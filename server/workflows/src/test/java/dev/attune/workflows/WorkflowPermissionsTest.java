@@ -35,6 +35,7 @@ import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryQuery;
 import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteLabels;
 import dev.attune.workflows.history.WriteSelector;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewService;
@@ -118,12 +119,12 @@ final class WorkflowPermissionsTest {
                 "TimelineService.of/6",
                 Set.of(Verb.READ),
                 by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10, memory));
-        HistoryService history = new HistoryService(reads, files.pipeline().rolloutIndex());
+        HistoryService history = new HistoryService(reads, files.pipeline().rolloutIndex(), WriteLabels.createIndex());
         matrix.row(
                 "HistoryService.list/2",
                 Set.of(Verb.READ),
                 by -> history.list(by, new HistoryQuery("prod", "orders", "", "", 0, Long.MAX_VALUE, 10)));
-        undo(new UndoService(reads, files.pipeline(), changes, rollouts.rollouts(), audit));
+        undo(new UndoService(reads, files.pipeline(), changes, rollouts.rollouts(), audit, WriteLabels.createIndex()));
         matrix.row("OverviewService.of/1", Permission.KNOWN, overview::of);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());
@@ -151,8 +152,8 @@ final class WorkflowPermissionsTest {
     }
 
     private void bulk(BulkFileService bulk) {
-        FileSearch.Criteria sought =
-                new FileSearch.Criteria("a", Optional.of("prod"), Optional.empty(), Optional.empty(), Optional.empty());
+        FileSearch.Criteria sought = new FileSearch.Criteria(
+                "a", Optional.of("prod"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), 10);
         EnvironmentExporter.Criteria exported = new EnvironmentExporter.Criteria("prod", Optional.empty(), false);
 
         matrix.row("BulkFileService.search/2", Permission.KNOWN, by -> bulk.search(by, sought));

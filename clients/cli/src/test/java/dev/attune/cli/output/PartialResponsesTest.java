@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,15 +48,22 @@ class PartialResponsesTest {
     }
 
     @Test
-    void auditSearchThatEndsEarly_saysHowToContinue() throws IOException {
-        assertThat(run("audit list --who ann", "")).doesNotContain("--before");
-        assertThat(run("audit list --who ann", "\"before\": 70")).contains("--before 70");
+    void auditSearch_continuesAfterEmptyPages_andSaysWhatRetentionHasRemoved() throws IOException {
+        assertThat(run("audit list --who ann", "\"before\": 70", "")).doesNotContain("--before", "warning");
+        assertThat(run(
+                        "audit list --who ann",
+                        "\"before\": 70",
+                        "\"before\": 30",
+                        "\"retainedSince\": \"2025-06-15T00:00:00Z\""))
+                .contains("warning: Records before 2025-06");
     }
 
     /** Returns the standard error. */
-    private String run(String command, String fields) throws IOException {
+    private String run(String command, String... pages) throws IOException {
+        AtomicInteger requests = new AtomicInteger();
         HttpServer stub = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         stub.createContext("/", exchange -> {
+            String fields = pages[Math.min(requests.getAndIncrement(), pages.length - 1)];
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(("{" + fields + "}").getBytes(UTF_8));
             exchange.close();

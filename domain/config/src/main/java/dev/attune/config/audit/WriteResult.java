@@ -1,5 +1,6 @@
 package dev.attune.config.audit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
@@ -8,6 +9,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of a write that was open after its commit. Audit records never change, so this is stored next to them, under the revision of that
@@ -18,10 +20,37 @@ import java.util.Locale;
  * @param reason why it failed, or a warning; empty for none
  * @param delivery how many instances applied it, on which a key is not in effect, and which did not respond; empty if unknown
  * @param applications the applications whose instances it affected, also through imports
+ * @param truncated whether it affected more applications; null if the list is short, or an earlier version has stored it
  */
 public record WriteResult(
-        Outcome outcome, long timeMillis, long rollout, String reason, String delivery, List<String> applications) {
+        Outcome outcome,
+        long timeMillis,
+        long rollout,
+        String reason,
+        String delivery,
+        List<String> applications,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean truncated) {
     private static final String FOLDER = "audit/result/";
+    private static final int APPLICATIONS_MAX = 1_000;
+    // Earlier versions cut the list at this size, and do not record that.
+    private static final int UNMARKED_APPLICATIONS_MAX = 50;
+
+    /** Creates a result from all affected applications, of which it stores a limited number. */
+    public WriteResult(
+            Outcome outcome, long timeMillis, long rollout, String reason, String delivery, List<String> all) {
+        this(
+                outcome,
+                timeMillis,
+                rollout,
+                reason,
+                delivery,
+                all.subList(0, Math.min(all.size(), APPLICATIONS_MAX)),
+                all.size() < UNMARKED_APPLICATIONS_MAX ? null : all.size() > APPLICATIONS_MAX);
+    }
+
+    public boolean mayLackApplications() {
+        return truncated == null ? applications.size() == UNMARKED_APPLICATIONS_MAX : truncated;
+    }
 
     /** The outcomes of a write. The names are stored. */
     public enum Outcome {

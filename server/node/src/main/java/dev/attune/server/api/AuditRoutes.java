@@ -2,6 +2,7 @@ package dev.attune.server.api;
 
 import static dev.attune.api.ApiValues.positiveOrNull;
 import static dev.attune.api.ApiValues.time;
+import static dev.attune.api.ApiValues.timeOrNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.attune.access.Permission;
@@ -31,7 +32,8 @@ public final class AuditRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/audit", Permission.ADMIN, "listAudit", this::list)
                 .query("who", "text in the name of who did it, whatever its case")
-                .query("target", "text in what it was done to, as in prod/orders")
+                .query("action", "text in the action, as in secret.read")
+                .query("target", "text in what it was done to, as in prod/orders; a file needs no overlay")
                 .query("from", "only from this time on, as in 2026-12-24T18:00:00Z")
                 .query("to", "only before this time")
                 .query("before", "only records with smaller numbers; from the page before")
@@ -54,13 +56,17 @@ public final class AuditRoutes implements Routes {
         int limit = (int) Math.max(1, Math.min(request.queryLong("limit", 50), 500));
         AuditTrail.Criteria criteria = new AuditTrail.Criteria(
                 request.query("who").orElse(""),
+                request.query("action").orElse(""),
                 request.query("target").orElse(""),
                 request.queryTime("from", 0),
                 request.queryTime("to", Long.MAX_VALUE));
         AuditTrail.Page page = trail.list(request.principal(), criteria, request.queryLong("before", 0), limit);
         return Reply.json(
                 200,
-                new AuditPage(page.links().stream().map(AuditRoutes::toEntry).toList(), positiveOrNull(page.before())));
+                new AuditPage(
+                        page.links().stream().map(AuditRoutes::toEntry).toList(),
+                        positiveOrNull(page.before()),
+                        timeOrNull(page.retainedSinceMillis())));
     }
 
     private Reply settings(Request request) {

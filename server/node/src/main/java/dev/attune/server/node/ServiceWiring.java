@@ -7,6 +7,7 @@ import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.session.SessionRoutes;
 import dev.attune.server.session.SessionServices;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditLog;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.autopilot.Autopilot;
@@ -32,6 +33,7 @@ import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.StartFailureService;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.CanaryRoutes;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishRoutes;
@@ -61,6 +63,7 @@ import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.history.UndoRoutes;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteHistoryRoutes;
+import dev.attune.workflows.history.WriteLabels;
 import dev.attune.workflows.overview.AbandonedReleases;
 import dev.attune.workflows.overview.OverviewRoutes;
 import dev.attune.workflows.overview.OverviewService;
@@ -172,16 +175,24 @@ final class ServiceWiring {
                 tuning.proposals(),
                 core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);
-        new WriteHistoryRoutes(new HistoryService(reads, fileServices.pipeline().rolloutIndex())).mount(table);
-        new UndoRoutes(new UndoService(reads, fileServices.pipeline(), changes, rollouts.rollouts(), audit))
-                .mount(table);
+        mountAuditLog(table, leader, changes, rollouts);
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
         new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
-        AuditTrail trail = new AuditTrail(reads, audit);
+        return changes;
+    }
+
+    /** Mounts the routes that read the audit log, and starts its background tasks. */
+    private void mountAuditLog(RouteTable table, LeaderTasks leader, ChangeService changes, RolloutParts rollouts) {
+        AuditIndex index = WriteLabels.createIndex();
+        WritePipeline pipeline = fileServices.pipeline();
+        new WriteHistoryRoutes(new HistoryService(reads, pipeline.rolloutIndex(), index)).mount(table);
+        new UndoRoutes(new UndoService(reads, pipeline, changes, rollouts.rollouts(), audit, index)).mount(table);
+        AuditTrail trail = new AuditTrail(reads, audit, index);
         new AuditRoutes(trail).mount(table);
         leader.every(1, "audit-sealing", trail::seal);
         leader.every(60, "audit-retention", trail::trim);
-        return changes;
+        // Every node has its own index.
+        new LeaderTasks(core.threads(), core::hasCaughtUp).every(10, "audit-indexing", () -> index.runRound(reads));
     }
 
     /** Mounts the routes that deliver configuration and events to clients over HTTP. */

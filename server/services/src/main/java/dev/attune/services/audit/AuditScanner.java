@@ -12,7 +12,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the audit log backwards, one transaction at a time, including the records that are not in the chain yet. It writes nothing and checks no
@@ -36,6 +38,9 @@ public final class AuditScanner {
     private long oldestMillis;
     private int scanned;
     private boolean passedStart;
+    // Null to read every link.
+    private AuditIndex.@Nullable Reader index;
+    private int[] labels = {};
 
     /** The matching audit records of one transaction, in the order of their creation. */
     public record Commit(long revision, List<AuditRecord> records) {}
@@ -54,6 +59,13 @@ public final class AuditScanner {
         this.end = beforeRevision > view.revision() ? head.number() + 1 : findEnd(head.number() + 1);
         for (KeyValue each : readUnchained(head))
             if (matches(each)) add(each.createRevision(), AuditRecord.decode(each.value()));
+    }
+
+    /** Makes the scan skip most transactions in which no record has one of these labels. Call it before {@link #next}. */
+    public AuditScanner select(AuditIndex from, Set<String> wanted) {
+        index = from.open(view);
+        labels = AuditSegment.hash(wanted);
+        return this;
     }
 
     private List<KeyValue> readUnchained(AuditLink.Head head) {
@@ -84,8 +96,9 @@ public final class AuditScanner {
     /** Returns the next older transaction; empty at the end, or once this many records have been scanned in all. */
     public Optional<Commit> next(int scannedMax) {
         while (hasOlderLinks() && (pending.isEmpty() || pending.lastKey() <= oldestRevision)) {
-            if (scanned >= scannedMax) return Optional.empty();
-            readBatch();
+            if (scanned + (index == null ? 0 : index.countIndexed()) >= scannedMax) return Optional.empty();
+            if (index == null) readBatch();
+            else readSelected(index);
         }
         return Optional.ofNullable(pending.pollLastEntry())
                 .map(newest -> new Commit(
@@ -110,17 +123,39 @@ public final class AuditScanner {
         return end > first && !passedStart;
     }
 
-    private void readBatch() {
-        long from = Math.max(first, end - BATCH);
-        List<StoredLink> links = StoredLink.read(view, from, end);
-        end = from;
-        if (links.isEmpty()) return;
+    /** Reads the next selected transaction of the current segment, or skips the rest of that segment. */
+    private void readSelected(AuditIndex.Reader reader) {
+        AuditSegment segment = reader.read(end - 1);
+        // The chain can end in the middle of a transaction.
+        long hit = pending.containsKey(segment.revision(end - 1)) ? end - 1 : segment.findLast(labels, end - 1);
+        end = Math.max(first, Math.max(hit, AuditSegment.findStart(end - 1)));
+        passedStart = segment.endsBefore(sinceMillis - DISORDER_MILLIS);
+        if (segment.revision(end) == 0) return;
+        oldestRevision = segment.revision(end);
+        oldestMillis = segment.timeMillis(end);
+        if (hit < first || oldestMillis < sinceMillis - DISORDER_MILLIS) return;
+        long to = hit + 1;
+        while (reader.readRevision(to) == oldestRevision) to++;
+        while (reader.readRevision(end - 1) == oldestRevision) end--;
+        for (long from = end; from < to; from += BATCH)
+            addMatching(StoredLink.read(view, from, Math.min(to, from + BATCH)));
+    }
+
+    private void addMatching(List<StoredLink> links) {
         scanned += links.size();
         for (StoredLink each : links) {
             if (!matches(each.stored())) continue;
             AuditLink link = each.decode();
             add(link.revision(), link.record());
         }
+    }
+
+    private void readBatch() {
+        long from = Math.max(first, end - BATCH);
+        List<StoredLink> links = StoredLink.read(view, from, end);
+        end = from;
+        if (links.isEmpty()) return;
+        addMatching(links);
         AuditLink oldest = links.get(0).decode();
         oldestRevision = oldest.revision();
         oldestMillis = oldest.record().timeMillis();

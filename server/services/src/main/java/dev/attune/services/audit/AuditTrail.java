@@ -13,11 +13,14 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The hash chain of audit records. The leader appends pending records in revision order. Appending them in the audited
@@ -33,10 +36,17 @@ public final class AuditTrail {
 
     private final KeyspaceClient reads;
     private final Audit audit;
+    private final AuditIndex index;
 
+    /** Creates a trail with an index of its own. */
     public AuditTrail(KeyspaceClient reads, Audit audit) {
+        this(reads, audit, new AuditIndex((view, link) -> Set.of()));
+    }
+
+    public AuditTrail(KeyspaceClient reads, Audit audit, AuditIndex index) {
         this.reads = reads;
         this.audit = audit;
+        this.index = index;
     }
 
     /** Returns the settings for optional audit records and for retention. */
@@ -118,19 +128,48 @@ public final class AuditTrail {
      * A filter for audit records.
      *
      * @param who a case-insensitive substring of the actor's name; empty for any
-     * @param target a case-insensitive substring of the target; empty for any
+     * @param action a case-insensitive substring of the action; empty for any
+     * @param target a case-insensitive substring of the target, with or without the overlays of its files; empty for any
      * @param fromMillis the start time, inclusive, in epoch milliseconds
      * @param toMillis the end time, exclusive
      */
-    public record Criteria(String who, String target, long fromMillis, long toMillis) {
+    public record Criteria(String who, String action, String target, long fromMillis, long toMillis) {
         /** Matches all records. */
         public static final Criteria ALL = new Criteria("", "", 0, Long.MAX_VALUE);
 
+        private static final Pattern OVERLAY = Pattern.compile("((?:^|, )[^/ ]++/[^/ ]++/)[^/ ]++/");
+
+        public Criteria(String who, String target, long fromMillis, long toMillis) {
+            this(who, "", target, fromMillis, toMillis);
+        }
+
         private boolean matches(AuditRecord each) {
-            return contains(each.who(), who)
-                    && contains(each.target(), target)
-                    && each.timeMillis() >= fromMillis
-                    && each.timeMillis() < toMillis;
+            return covers(each.timeMillis())
+                    && contains(each.who(), who)
+                    && matchesAction(each.action())
+                    && matchesTarget(each);
+        }
+
+        private boolean covers(long millis) {
+            return millis >= fromMillis && millis < toMillis;
+        }
+
+        /** The command line shows the actions on canary rules under other names. */
+        private boolean matchesAction(String stored) {
+            String shown =
+                    switch (stored) {
+                        case "gray.publish", "gray.change" -> "canary.set";
+                        case "gray.promote" -> "canary.release";
+                        case "gray.drop" -> "canary.drop";
+                        default -> stored;
+                    };
+            return contains(stored, action) || contains(shown, action);
+        }
+
+        private boolean matchesTarget(AuditRecord each) {
+            return contains(each.target(), target)
+                    || (!each.action().startsWith("key.")
+                            && contains(OVERLAY.matcher(each.target()).replaceAll("$1"), target));
         }
 
         private static boolean contains(String text, String wanted) {
@@ -142,8 +181,9 @@ public final class AuditTrail {
      * A page of links, newest first.
      *
      * @param before the cursor for the next page; 0 on the last page
+     * @param retainedSinceMillis on the last page, the time of the oldest link if retention has removed a part of the period; otherwise 0
      */
-    public record Page(List<AuditLink> links, long before) {}
+    public record Page(List<AuditLink> links, long before, long retainedSinceMillis) {}
 
     /**
      * Returns the matching links with numbers below {@code before}, newest first. The scan is limited, so a page can be
@@ -154,28 +194,43 @@ public final class AuditTrail {
     public Page list(Principal caller, Criteria criteria, long before, int limit) {
         caller.require(Permission.ADMIN);
         seal();
-        Optional<KeyValue> found = head();
-        long newest = AuditLink.Head.read(found).number();
-        long end = before <= 0 ? newest + 1 : Math.min(before, newest + 1);
-        int atOnce = criteria.equals(Criteria.ALL) ? limit : PAGE;
-        return readOlder(criteria, end, limit, atOnce, Math.max(1, end - SCANNED_MAX), new ArrayList<>());
+        return new Transactions(reads).read(ReadLevel.LINEARIZABLE, view -> readPage(view, criteria, before, limit));
     }
 
-    private Page readOlder(Criteria criteria, long end, int limit, int atOnce, long last, List<AuditLink> links) {
-        List<StoredLink> all = readLinks(Math.max(1, end - atOnce), Math.max(1, end));
-        for (int i = all.size() - 1; i >= 0; i--) {
-            AuditLink link = all.get(i).decode();
-            if (criteria.matches(link.record())) links.add(link);
-            if (links.size() == limit) return page(links, link.number());
+    private Page readPage(StoreView view, Criteria criteria, long before, int limit) {
+        AuditIndex.Reader chain = index.open(view);
+        List<AuditLink> links = new ArrayList<>();
+        long end = before <= 0 ? chain.end() : Math.min(before, chain.end());
+        int scanned = 0;
+        while (end > chain.first() && links.size() < limit && scanned + chain.countIndexed() < SCANNED_MAX) {
+            long from = Math.max(chain.first(), AuditSegment.findStart(end - 1));
+            if (criteria.equals(Criteria.ALL)) from = Math.max(from, end - limit);
+            List<StoredLink> read = readPeriod(view, chain, criteria, from, end);
+            scanned += read.size();
+            for (int i = read.size() - 1; i >= 0 && links.size() < limit; i--) {
+                AuditLink link = read.get(i).decode();
+                if (criteria.matches(link.record())) links.add(link);
+            }
+            end = links.size() == limit ? links.get(limit - 1).number() : from;
         }
-        long next = end - atOnce;
-        // Older ones were removed, or there never were any.
-        if (all.isEmpty() || next <= 1) return page(links, 0);
-        return next <= last ? page(links, next) : readOlder(criteria, next, limit, atOnce, last, links);
+        if (end > chain.first()) return new Page(links, end, 0);
+        long oldestMillis = chain.first() > 1 && chain.first() < chain.end()
+                ? chain.read(chain.first()).timeMillis(chain.first())
+                : 0;
+        return new Page(links, 0, oldestMillis > criteria.fromMillis ? oldestMillis : 0);
     }
 
-    private static Page page(List<AuditLink> links, long before) {
-        return new Page(links, before <= 1 ? 0 : before);
+    /** Reads a part of one segment, without the links at either end that are outside the period. */
+    private static List<StoredLink> readPeriod(
+            StoreView view, AuditIndex.Reader chain, Criteria criteria, long from, long to) {
+        long low = from;
+        long high = to;
+        if (criteria.fromMillis > 0 || criteria.toMillis < Long.MAX_VALUE) {
+            AuditSegment segment = chain.read(to - 1);
+            while (low < high && !criteria.covers(segment.timeMillis(low))) low++;
+            while (low < high && !criteria.covers(segment.timeMillis(high - 1))) high--;
+        }
+        return low == high ? List.of() : StoredLink.read(view, low, high);
     }
 
     /**

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /** Finds the rollbacks that have undone the writes of an environment. One instance serves one request. Not thread-safe; blocks. */
@@ -35,6 +36,17 @@ public final class UndoneWrites {
     /** @param sinceMillis the time of the oldest write that will be looked up */
     public UndoneWrites(
             KeyspaceClient store, RolloutIndexCache rollouts, StoreView view, String environment, long sinceMillis) {
+        this(store, rollouts, view, environment, sinceMillis, any -> true);
+    }
+
+    /** @param revisions selects the rollbacks that may concern the files of these writes */
+    public UndoneWrites(
+            KeyspaceClient store,
+            RolloutIndexCache rollouts,
+            StoreView view,
+            String environment,
+            long sinceMillis,
+            LongPredicate revisions) {
         this.store = store;
         this.rollouts = rollouts;
         this.view = view;
@@ -46,7 +58,7 @@ public final class UndoneWrites {
                 .map(KeyValue::createRevision)
                 .collect(Collectors.toSet());
         store.found(keys, view.level()).keyValues().stream()
-                .filter(each -> !open.contains(each.createRevision()))
+                .filter(each -> revisions.test(each.createRevision()) && !open.contains(each.createRevision()))
                 .sorted(Comparator.comparingLong(KeyValue::createRevision).reversed())
                 .limit(ROLLBACKS_MAX)
                 .forEachOrdered(each -> view.get(each.key()).ifPresent(stored -> addIfReleased(environment, stored)));

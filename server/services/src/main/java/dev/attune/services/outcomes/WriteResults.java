@@ -23,7 +23,6 @@ public final class WriteResults {
     /** The reports of a write for which none are known. */
     public static final FleetTally NO_REPORTS = FleetTally.of(List.of());
 
-    private static final int APPLICATIONS_MAX = 50;
     private static final int DELIVERY_LENGTH_MAX = 1_000;
 
     private WriteResults() {}
@@ -101,6 +100,6 @@ public final class WriteResults {
     private static List<String> listApplications(FleetTally reports) {
         SortedSet<String> names = reports.listApplications(any -> true);
         names.addAll(reports.agreed().keySet());
-        return names.stream().limit(APPLICATIONS_MAX).toList();
+        return List.copyOf(names);
     }
 }

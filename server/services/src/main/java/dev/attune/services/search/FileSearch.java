@@ -33,14 +33,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds names, keys, values and lines in the current files that the caller may see. Secrets are masked for every caller. */
 public final class FileSearch {
+    public static final int HITS_MAX = 200;
+
     private static final int FILES_MAX = 10_000;
     private static final int EXCERPT_CHARS = 200;
-    private static final int HITS_MAX = 200;
     private static final Pattern COMMENT = Pattern.compile("#|!|//|/\\*|<!--");
     private static final Pattern WORD = Pattern.compile("\\p{L}+");
     private static final Pattern PARENT = Pattern.compile("\\W*+([\\w.-]++)\\W*+");
     private static final int VALUE_CHARS_MAX = 2 << 20;
-    // Beyond this work, matching lines are reported even if they repeat a key.
+    // Beyond this work in one file, matching lines are reported even if they repeat a key.
     private static final long COMPARED_CHARS_MAX = 64 << 20;
 
     private final FileService files;
@@ -61,12 +62,16 @@ public final class FileSearch {
             Optional<String> environment,
             Optional<String> application,
             Optional<String> tag,
-            Optional<String> owner) {}
+            Optional<String> owner,
+            Optional<SearchCursor> after,
+            int limit) {}
 
     public SearchResponse run(Principal caller, Criteria criteria) {
         Search search = new Search(caller, criteria);
-        boolean all = new FileWalker(files, caller).run(criteria.environment, criteria.application, search::visit);
-        return new SearchResponse(search.hits, !all);
+        new FileWalker(files, caller, criteria.after.map(SearchCursor::file).orElse(null))
+                .run(criteria.environment, criteria.application, search::visit);
+        SearchCursor next = search.next;
+        return new SearchResponse(search.hits, next != null, next == null ? null : next.toString());
     }
 
     /** The state of one search. Not thread-safe. */
@@ -80,6 +85,12 @@ public final class FileSearch {
         private int seen;
         private long valueChars;
         private long comparedChars;
+        private long pageComparedChars;
+        // The hits of the current file so far, and those of them that earlier pages had.
+        private int fileHits;
+        private int skipped;
+        // Null until the page has ended early.
+        private @Nullable SearchCursor next;
 
         Search(Principal caller, Criteria criteria) {
             this.caller = caller;
@@ -89,15 +100,25 @@ public final class FileSearch {
         }
 
         boolean visit(FileListing.Entry entry) {
-            if (isFull() || ++seen > FILES_MAX) return false;
             Coordinate file = entry.file();
+            pageComparedChars += comparedChars;
+            if (++seen > FILES_MAX || pageComparedChars > COMPARED_CHARS_MAX) {
+                next = new SearchCursor(file, 0);
+                return false;
+            }
+            comparedChars = 0;
+            fileHits = 0;
+            skipped = criteria.after
+                    .filter(each -> each.file().equals(file))
+                    .map(SearchCursor::skipped)
+                    .orElse(0);
             FileSettings settings = findSettings(file);
             boolean fits = criteria.tag.map(settings.tags()::contains).orElse(true)
                     && criteria.owner.map(settings.owner()::equals).orElse(true);
             if (!fits) return true;
             FileView view = files.read(caller, file, entry.pointer().stable(), ReadLevel.STALE);
             searchFile(file, view.format(), view.release().text(), settings);
-            return !isFull();
+            return next == null;
         }
 
         private FileSettings findSettings(Coordinate file) {
@@ -117,18 +138,21 @@ public final class FileSearch {
             if (wanted.isEmpty() || format == Format.BINARY) return;
             String text = TextFile.shown(content);
             if (!mayMatch(text)) return;
-            int before = hits.size();
+            List<SearchResponse.Hit> keys = new ArrayList<>();
             Documents.findKeys(file.file(), format, content, NodeLimits.parsing())
                     .orElse(Map.of())
                     .forEach((key, value) -> {
                         String shown = Secrets.mask(value);
-                        if (contains(key) || contains(shown)) hit(file, settings, key, shown, null);
+                        if (next == null && (contains(key) || contains(shown)))
+                            keys.add(hit(file, settings, key, shown, null));
                     });
-            List<SearchResponse.Hit> keys = List.copyOf(hits.subList(before, hits.size()));
             Iterator<String> lines = Secrets.mask(text).lines().iterator();
-            for (int number = 1; lines.hasNext() && !isFull(); number++) {
+            for (int number = 1; lines.hasNext() && next == null; number++) {
                 String line = lines.next().strip();
-                if (contains(line) && keys.stream().noneMatch(key -> repeats(line, key)))
+                if (contains(line)
+                        && (comparedChars > COMPARED_CHARS_MAX
+                                || COMMENT.matcher(line).lookingAt()
+                                || keys.stream().noneMatch(key -> repeats(line, key))))
                     hit(file, settings, null, excerpt(line), number);
             }
         }
@@ -142,7 +166,6 @@ public final class FileSearch {
 
         /** Returns whether a line only shows a key that was found already, or opens one of its parents. */
         private boolean repeats(String line, SearchResponse.Hit hit) {
-            if (COMMENT.matcher(line).lookingAt()) return false;
             String value = Objects.requireNonNull(hit.value());
             comparedChars += line.length()
                     + value.length()
@@ -168,22 +191,27 @@ public final class FileSearch {
         }
 
         private boolean isFull() {
-            return hits.size() >= HITS_MAX || valueChars >= VALUE_CHARS_MAX;
+            return hits.size() >= criteria.limit || valueChars >= VALUE_CHARS_MAX;
         }
 
         private boolean contains(String text) {
             return text.toLowerCase(Locale.ROOT).contains(wanted);
         }
 
-        private void hit(
+        private SearchResponse.Hit hit(
                 Coordinate file,
                 FileSettings settings,
                 @Nullable String key,
                 @Nullable String value,
                 @Nullable Integer line) {
-            if (isFull()) return;
-            valueChars += value == null ? 0 : value.length();
-            hits.add(new SearchResponse.Hit(FileJson.location(file), settings.owner(), key, value, line));
+            var hit = new SearchResponse.Hit(FileJson.location(file), settings.owner(), key, value, line);
+            if (isFull()) {
+                next = new SearchCursor(file, fileHits);
+            } else if (++fileHits > skipped) {
+                valueChars += value == null ? 0 : value.length();
+                hits.add(hit);
+            }
+            return hit;
         }
     }
 }

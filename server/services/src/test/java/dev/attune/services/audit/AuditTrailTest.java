@@ -134,7 +134,7 @@ final class AuditTrailTest {
         assertThat(targets(first)).containsExactly("prod/billing");
         assertThat(targets(trail.list(ADA, inProd, first.before(), 1))).containsExactly("prod/orders");
         assertThat(targets(trail.list(ADA, byPolicies, 0, 10))).containsExactly("prod/orders");
-        assertThat(trail.list(ADA, ofLongAgo, 0, 10)).isEqualTo(new AuditTrail.Page(List.of(), 0));
+        assertThat(trail.list(ADA, ofLongAgo, 0, 10)).isEqualTo(new AuditTrail.Page(List.of(), 0, 0));
     }
 
     @Test

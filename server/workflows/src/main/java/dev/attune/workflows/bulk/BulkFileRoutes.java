@@ -14,6 +14,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.search.FileSearch;
+import dev.attune.services.search.SearchCursor;
 import dev.attune.services.transfer.EnvironmentExporter;
 
 /** The HTTP routes for search, export, import checks and retention. */
@@ -33,8 +34,10 @@ public final class BulkFileRoutes implements Routes {
                 .query("app", "only this application")
                 .query("tag", "only files with this tag")
                 .query("owner", "only files of this owner")
+                .query("after", "the start of the page, from the previous page")
+                .query("limit", "the maximum page size, 1 to 200; 200 when absent")
                 .returns(200, SearchResponse.class)
-                .summary("Finds keys and values in the current files that the caller may see; at most 200 hits."));
+                .summary("Finds keys and values in the current files that the caller may see."));
         table.add(Route.get("/api/v1/envs/{env}/export", Permission.READ, "exportEnvironment", this::export)
                 .needs(Verb.READ)
                 .query("app", "only this application")
@@ -87,7 +90,9 @@ public final class BulkFileRoutes implements Routes {
                 request.query("env").map(each -> FileRequests.name("environment", each)),
                 request.query("app").map(each -> FileRequests.name("application", each)),
                 request.query("tag"),
-                request.query("owner"));
+                request.query("owner"),
+                request.query("after").map(SearchCursor::parse),
+                (int) Math.max(1, Math.min(request.queryLong("limit", FileSearch.HITS_MAX), FileSearch.HITS_MAX)));
         return Reply.json(200, service.search(request.principal(), criteria));
     }
 

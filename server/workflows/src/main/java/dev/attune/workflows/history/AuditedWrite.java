@@ -135,6 +135,10 @@ record AuditedWrite(
             AuditTargets.listEdits(record).forEach(each -> edits.putIfAbsent(each.file(), each));
         if (!edits.isEmpty()) return List.copyOf(edits.values());
         // A change that is voted on in a rollout audits its files only at the end.
+        return listChangeEdits(view, environment, change);
+    }
+
+    static List<Edit> listChangeEdits(StoreView view, String environment, String change) {
         return readChange(view, environment, change).stream()
                 .flatMap(stored -> stored.edits().stream()
                         .map(each -> new Edit(

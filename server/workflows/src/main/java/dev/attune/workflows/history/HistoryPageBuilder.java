@@ -74,6 +74,17 @@ final class HistoryPageBuilder {
         return !query.application().isEmpty() && query.file().isEmpty();
     }
 
+    Set<String> listLabels() {
+        return WriteLabels.select(query, imported);
+    }
+
+    /** Returns whether the page has a write of a file that the application does not import any more. */
+    boolean hasFormerImports() {
+        return rows.stream()
+                .flatMap(row -> row.write.files().stream())
+                .anyMatch(each -> !isOwn(each.file()) && !imported.contains(each.file()));
+    }
+
     boolean isFull() {
         return rows.size() >= query.limit();
     }
@@ -145,7 +156,8 @@ final class HistoryPageBuilder {
                 result.rollout(),
                 readsAll ? result.reason() : "",
                 readsAll ? result.delivery() : "",
-                importers);
+                importers,
+                result.mayLackApplications());
     }
 
     /**
@@ -214,6 +226,7 @@ final class HistoryPageBuilder {
                 ended && result.rollout() > 0 ? ApiValues.time(result.timeMillis()) : null,
                 ApiValues.emptyToNull(result.reason()),
                 ApiValues.emptyToNull(result.delivery()),
-                ApiValues.emptyToNull(result.applications()));
+                ApiValues.emptyToNull(result.applications()),
+                result.mayLackApplications() ? true : null);
     }
 }

@@ -3,6 +3,7 @@ package dev.attune.workflows.history;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -11,21 +12,25 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
 /**
- * Lists what changed in an environment. The time that this takes depends on the audit records of the period, and not on the number of files or
- * releases. Thread-safe; blocks.
+ * Lists what changed in an environment. An index finds the writes, so those of other applications are not read. Thread-safe; blocks.
  */
 public final class HistoryService {
     private static final int SCANNED_MAX = 20_000;
 
     private final KeyspaceClient store;
     private final RolloutIndexCache rollouts;
+    private final AuditIndex index;
 
-    public HistoryService(KeyspaceClient store, RolloutIndexCache rollouts) {
+    public HistoryService(KeyspaceClient store, RolloutIndexCache rollouts, AuditIndex index) {
         this.store = store;
         this.rollouts = rollouts;
+        this.index = index;
     }
 
     /** Returns a page of writes, with the files that the caller may read. */
@@ -38,18 +43,26 @@ public final class HistoryService {
         WriteResultReader results = new WriteResultReader(store, rollouts, view, query.environment());
         HistoryPageBuilder page = new HistoryPageBuilder(view, caller.rights(), query, results);
         AuditScanner log = new AuditScanner(
-                view,
-                query.beforeRevision(),
-                results.findEarliestStart(query.sinceMillis()),
-                '"' + query.environment());
+                        view,
+                        query.beforeRevision(),
+                        results.findEarliestStart(query.sinceMillis()),
+                        '"' + query.environment())
+                .select(index, page.listLabels());
+        NavigableSet<Long> read = new TreeSet<>();
         while (!page.isFull()) {
             Optional<AuditScanner.Commit> commit = log.next(SCANNED_MAX);
             if (commit.isEmpty()) break;
+            read.add(commit.get().revision());
             AuditedWrite.read(view, query.environment(), commit.get()).ifPresent(page::add);
         }
+        // A rollback that the scan has skipped changed none of the selected files.
+        LongPredicate relevant = page.hasFormerImports()
+                ? any -> true
+                : revision ->
+                        read.contains(revision) || revision >= query.beforeRevision() || read.lower(revision) == null;
         return page.build(
                 log.findContinuation(),
                 log.findRetentionLimit(),
-                sinceMillis -> new UndoneWrites(store, rollouts, view, query.environment(), sinceMillis));
+                sinceMillis -> new UndoneWrites(store, rollouts, view, query.environment(), sinceMillis, relevant));
     }
 }

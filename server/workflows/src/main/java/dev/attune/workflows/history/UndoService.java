@@ -9,6 +9,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.changes.ChangeJson;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.UndoTarget;
@@ -31,13 +32,20 @@ public final class UndoService {
     private final ChangeService changes;
     private final RolloutService rollouts;
     private final WriteUndoer undoer;
+    private final AuditIndex index;
 
     public UndoService(
-            KeyspaceClient store, WritePipeline pipeline, ChangeService changes, RolloutService rollouts, Audit audit) {
+            KeyspaceClient store,
+            WritePipeline pipeline,
+            ChangeService changes,
+            RolloutService rollouts,
+            Audit audit,
+            AuditIndex index) {
         this.store = store;
         this.pipeline = pipeline;
         this.changes = changes;
         this.rollouts = rollouts;
+        this.index = index;
         this.undoer = new WriteUndoer(store, pipeline, changes, audit);
     }
 
@@ -84,6 +92,7 @@ public final class UndoService {
         return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
             WriteFinder finder = new WriteFinder(
                     view,
+                    index,
                     new WriteResultReader(store, pipeline.rolloutIndex(), view, environment),
                     caller,
                     environment);

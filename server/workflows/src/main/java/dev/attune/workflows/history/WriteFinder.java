@@ -12,32 +12,34 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.changes.UndoTarget;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds a write in the audit log for an undo. The caller must be able to read all of its files. Not thread-safe; blocks. */
 final class WriteFinder {
-    private static final int SCANNED_MAX = 100_000;
-
     private final StoreView view;
+    private final AuditIndex index;
     private final WriteResultReader results;
     private final Principal caller;
     private final String environment;
 
-    WriteFinder(StoreView view, WriteResultReader results, Principal caller, String environment) {
+    WriteFinder(StoreView view, AuditIndex index, WriteResultReader results, Principal caller, String environment) {
         this.view = view;
+        this.index = index;
         this.results = results;
         this.caller = caller;
         this.environment = environment;
     }
 
     UndoTarget findAt(long revision) {
-        return toTarget(scan(Math.min(revision, view.revision()) + 1, 0)
+        return toTarget(scan(environment, Math.min(revision, view.revision()) + 1, 0)
                 .findFirst()
                 .filter(each -> each.revision() == revision)
                 .orElseThrow(() -> new AttuneException(
@@ -49,9 +51,10 @@ final class WriteFinder {
     /** Returns the selected write of a file that took effect or was stopped last. Tuning and restarts do not count. */
     Optional<AuditedWrite> findLast(Coordinate file, Predicate<AuditedWrite> selected) {
         Predicate<AuditedWrite> counts = each -> affects(each, file) && selected.test(each);
+        String label = WriteLabels.ofFile(file);
         // A rollout that began earlier may have ended later.
-        return scan(Long.MAX_VALUE, 0).filter(counts).findFirst().map(newest -> scan(
-                        newest.revision(), results.findEarliestStart(newest.timeMillis()))
+        return scan(label, Long.MAX_VALUE, 0).filter(counts).findFirst().map(newest -> scan(
+                        label, newest.revision(), results.findEarliestStart(newest.timeMillis()))
                 .filter(each -> each.rollout() > 0 && counts.test(each))
                 .reduce(newest, (last, each) -> findEffectRevision(each) > findEffectRevision(last) ? each : last));
     }
@@ -64,9 +67,10 @@ final class WriteFinder {
                         .orElse(write.revision());
     }
 
-    private Stream<AuditedWrite> scan(long beforeRevision, long sinceMillis) {
-        AuditScanner log = new AuditScanner(view, beforeRevision, sinceMillis, '"' + environment);
-        return Stream.iterate(log.next(SCANNED_MAX), Optional::isPresent, previous -> log.next(SCANNED_MAX))
+    private Stream<AuditedWrite> scan(String label, long beforeRevision, long sinceMillis) {
+        AuditScanner log =
+                new AuditScanner(view, beforeRevision, sinceMillis, '"' + environment).select(index, Set.of(label));
+        return Stream.iterate(log.next(Integer.MAX_VALUE), Optional::isPresent, previous -> log.next(Integer.MAX_VALUE))
                 .flatMap(commit -> AuditedWrite.read(view, environment, commit.orElseThrow()).stream());
     }
 

@@ -16,6 +16,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -47,7 +48,8 @@ final class HistoryServiceTest {
     private final AuditTrail trail = new AuditTrail(store, audit);
     private final WritePipeline pipeline =
             FileServices.create(keyspace, Clock.systemUTC()).pipeline();
-    private final HistoryService history = new HistoryService(store, pipeline.rolloutIndex());
+    private final AuditIndex index = WriteLabels.createIndex();
+    private final HistoryService history = new HistoryService(store, pipeline.rolloutIndex(), index);
 
     @AfterEach
     void close() {
@@ -102,6 +104,7 @@ final class HistoryServiceTest {
         run(List.of(Operation.Delete.of(FileKeys.release(FILE, 3))));
 
         assertThat(listValues("", 0)).containsExactly("4>5", "unknown", "unknown", "1>2", "null>1");
+        assertThat(listOf(history, "orders")).hasSize(5);
     }
 
     @Test
@@ -118,6 +121,7 @@ final class HistoryServiceTest {
         new Transactions(store)
                 .run(view -> pipeline.prepareDelivery(view, new Batch(edits, byPerson(), Clearance.FULL), null, "c1")
                         .commit(view, List.of(), records));
+        trail.seal();
 
         HistoryPage.Write all = listAll("", 0).get(0);
         assertThat(all.moreFiles()).isEqualTo(edits.size() - all.files().size());
@@ -128,9 +132,9 @@ final class HistoryServiceTest {
     }
 
     @Test
-    void manyOtherRecords_endAPage_andHideNoWrite() {
+    void manyOtherRecords_endAPageOnlyUntilTheyAreIndexed_andHideNoWrite() {
         put("v=1", byPerson());
-        for (int i = 0; i < 205; i++) {
+        for (int i = 0; i < 210; i++) {
             run(Stream.generate(() -> audit.record("app", "key.put", "k", ""))
                     .limit(100)
                     .toList());
@@ -139,6 +143,54 @@ final class HistoryServiceTest {
 
         assertThat(readPage("", 0, Long.MAX_VALUE).writes()).isEmpty();
         assertThat(listValues("", 0)).containsExactly("null>1");
+        assertThat(readPage("", 0, Long.MAX_VALUE).writes()).hasSize(1);
+    }
+
+    @Test
+    void sharedWrite_isFoundByEveryApplicationThatItReached_alsoIfItWasIndexedBeforeItEnded() {
+        long revision = startRollout();
+        assertThat(listOf(history, "app359")).isEmpty();
+
+        run(List.of(
+                new WriteResult(WriteResult.Outcome.RELEASED, 1, 1, "", "", nameApplications(360)).store(revision)));
+
+        for (HistoryService each :
+                List.of(history, new HistoryService(store, pipeline.rolloutIndex(), WriteLabels.createIndex()))) {
+            assertThat(listOf(each, "app359").get(0).result().importers()).hasSize(360);
+            assertThat(listOf(each, "app360")).isEmpty();
+        }
+    }
+
+    @Test
+    void importers_areMarkedIfThisOrAnEarlierVersionHasCutThem() {
+        long revision = startRollout();
+        for (int count : List.of(49, 50, 1_000, 1_001)) {
+            run(List.of(new WriteResult(WriteResult.Outcome.RELEASED, 1, 1, "", "", nameApplications(count))
+                    .store(revision)));
+            assertThat(listAll("", 0).get(0).result().moreImporters()).isEqualTo(count > 1_000 ? true : null);
+        }
+        run(List.of(new WriteResult(WriteResult.Outcome.RELEASED, 1, 1, "", "", nameApplications(50), null)
+                .store(revision)));
+        assertThat(listAll("", 0).get(0).result().moreImporters()).isTrue();
+    }
+
+    private long startRollout() {
+        var edit = new WriteRecord.Edit(FILE, WriteRecord.Action.RELEASE, 0, 1);
+        AuditRecord record = AuditRecord.of(1, "x", "ada", "rollout.start", "prod/1", "")
+                .withWrite(new WriteRecord("prod", 1, "", "", 1, true, List.of(edit)));
+        run(List.of(Operation.Put.of(AuditRecord.key(record.id()), record.encode())));
+        long revision = keyspace.revision();
+        trail.seal();
+        return revision;
+    }
+
+    private static List<String> nameApplications(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "app" + i).toList();
+    }
+
+    private static List<HistoryPage.Write> listOf(HistoryService service, String application) {
+        return service.list(ADMIN, new HistoryQuery("prod", application, "", "", 0, Long.MAX_VALUE, 7))
+                .writes();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.attune.e2e.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.FilePayload;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.client.AttuneClient;
@@ -131,6 +132,29 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.prefer("zh", "light");
         browser.open("audit?target=audited/vault");
         browser.sees("a.properties r1 内容");
+    }
+
+    @Test
+    void auditSearch_continuesAfterAnEmptyPage() throws Exception {
+        server.put("aged", "shop", "a.yaml", "v: 1\n");
+        browser.page()
+                .route(
+                        url -> url.contains("/api/v1/audit?") && url.contains("aged") && !url.contains("before="),
+                        route -> route.fulfill(new Route.FulfillOptions()
+                                .setContentType("application/json")
+                                .setBody("{\"records\": [], \"before\": 1000000}")));
+        browser.open("audit?target=aged/shop/a.yaml&action=publish");
+
+        browser.sees("aged / shop / a.yaml r1");
+    }
+
+    @Test
+    void search_hasFurtherPages() throws Exception {
+        server.put("paged", "shop", "a.txt", "needle\n".repeat(200) + "the last needle\n");
+        browser.open("search?q=needle");
+        browser.click("Next page");
+
+        browser.sees("the last needle");
     }
 
     @Test

@@ -24,6 +24,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.TimeRollbackRoutes;
@@ -50,6 +51,7 @@ import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.history.UndoRoutes;
 import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteLabels;
 import dev.attune.workflows.promotion.PromotionRoutes;
 import dev.attune.workflows.promotion.PromotionService;
 import java.net.URI;
@@ -81,6 +83,7 @@ final class InMemoryNode {
     private final StoreKeyspace keyspace = StoreKeyspace.onCallingThreads();
     private final KeyspaceClient store = new KeyspaceClient(keyspace);
     private final Audit audit = new Audit(clock);
+    private final AuditIndex auditIndex = WriteLabels.createIndex();
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
     final SteppedRollouts rollouts = new SteppedRollouts(store, audit, clock).choosingCanariesFrom(directory);
     final SteppedPolicy policy;
@@ -103,7 +106,7 @@ final class InMemoryNode {
                 audit,
                 (environment, applications, guards) -> {});
 
-        history = new HistoryService(store, files.pipeline().rolloutIndex());
+        history = new HistoryService(store, files.pipeline().rolloutIndex(), auditIndex);
         policy = new SteppedPolicy(
                 millis,
                 files.publisher(),
@@ -131,7 +134,8 @@ final class InMemoryNode {
         SteppedRollouts.mountRoutes(parts, routes);
         new ChangeRoutes(changes).mount(routes);
         new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);
-        new UndoRoutes(new UndoService(store, files.pipeline(), changes, parts.rollouts(), audit)).mount(routes);
+        new UndoRoutes(new UndoService(store, files.pipeline(), changes, parts.rollouts(), audit, auditIndex))
+                .mount(routes);
         new ApplyRoutes(new ApplyService(
                         keyspace,
                         other -> createFileServices(other).pipeline(),

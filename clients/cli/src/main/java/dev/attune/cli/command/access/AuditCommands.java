@@ -10,8 +10,11 @@ import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.PagedList;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.output.ApiResponse;
+import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -25,6 +28,7 @@ import picocli.CommandLine.Option;
 /** The commands of the audit log. */
 public final class AuditCommands {
     private static final ApiPath PATH = ApiPath.of("audit", "settings");
+    private static final PagedList<AuditPage> RECORDS = new PagedList<>(AuditPage.class, "records", "before", 500);
 
     private AuditCommands() {}
 
@@ -36,7 +40,7 @@ public final class AuditCommands {
         return audit;
     }
 
-    @Command(description = "List the latest audit records.")
+    @Command(description = "Search the whole audit log, newest first.")
     static final class ListRecords extends BaseCommand {
         @Option(
                 names = "--limit",
@@ -52,9 +56,16 @@ public final class AuditCommands {
         String who = "";
 
         @Option(
+                names = "--action",
+                paramLabel = "TEXT",
+                description = "Only records whose action contains this text, for example secret.read.")
+        String action = "";
+
+        @Option(
                 names = "--target",
                 paramLabel = "TEXT",
-                description = "Only records whose target name contains this text, for example prod/orders.")
+                description =
+                        "Only records whose target name contains this text, for example prod/orders or prod/orders/app.yaml.")
         String target = "";
 
         @Option(
@@ -68,15 +79,16 @@ public final class AuditCommands {
 
         @Override
         public Integer call() {
-            ApiPath path = ApiPath.of("audit").query("limit", limit).query("before", before);
+            ApiPath path = ApiPath.of("audit");
             Map<String, String> filters = new LinkedHashMap<>();
             filters.put("who", who);
+            filters.put("action", action);
             filters.put("target", target);
             TimeArguments times = TimeArguments.of(context);
             filters.put("from", times.readFilter("--from", from));
             filters.put("to", times.readFilter("--to", to));
             for (var filter : filters.entrySet()) path = path.queryUnlessEmpty(filter.getKey(), filter.getValue());
-            var response = context.client().get(path, AuditPage.class);
+            var response = search(path);
             context.answer(response, answer -> {
                 Table table = Table.of("NUMBER", "TIME", "WHO", "ACTION", "TARGET", "DETAIL");
                 for (var each : answer.records())
@@ -92,11 +104,24 @@ public final class AuditCommands {
                 return context.show(table);
             });
             AuditPage page = response.body();
-            if (page.before() != null && page.records().size() < limit)
+            if (page.before() != null && !context.json())
+                context.terminal().say("For older records, add --before " + page.before());
+            if (page.retainedSince() != null)
                 context.warnings()
-                        .add(WarningCode.TRUNCATED.with(
-                                "Older records were not searched. To continue, add --before " + page.before()));
+                        .add(WarningCode.TRUNCATED.with("Records before " + TimeFormatter.show(page.retainedSince())
+                                + " were not searched, because retention has removed them."));
             return 0;
+        }
+
+        private ApiResponse<AuditPage> search(ApiPath path) {
+            try (Progress progress = context.terminal().progress("Records left to search", 0)) {
+                return RECORDS.read(
+                        context.client(),
+                        path,
+                        Long.toString(before),
+                        Math.max(1, limit),
+                        next -> progress.at(Long.parseLong(next) - 1));
+            }
         }
     }
 

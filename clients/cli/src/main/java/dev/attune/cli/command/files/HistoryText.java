@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats the writes of a history for people. */
 final class HistoryText {
     private static final int KEYS_MAX = 10;
+    private static final int IMPORTERS_MAX = 50;
     private static final int VALUE_LENGTH_MAX = 100;
 
     private HistoryText() {}
@@ -64,7 +65,8 @@ final class HistoryText {
             if (file.keys() == null) lines.add("    (the changed keys are not known)");
         }
         if (write.moreFiles() != null) lines.add("  and " + write.moreFiles() + " more");
-        if (result.importers() != null) lines.add("  imported by " + String.join(", ", result.importers()));
+        if (result.importers() != null)
+            lines.add("  imported by " + describeImporters(result.importers(), result.moreImporters() != null));
         if (result.delivery() != null) lines.add("  " + result.delivery());
         if (result.reason() != null) lines.add("  " + result.reason());
         HistoryPage.Undo undo = write.undone();
@@ -72,6 +74,13 @@ final class HistoryText {
             lines.add("  undone by " + undo.by() + " at " + TimeFormatter.show(undo.time()) + " (write "
                     + undo.revision() + ")");
         return lines;
+    }
+
+    private static String describeImporters(List<String> names, boolean incomplete) {
+        int more = names.size() - IMPORTERS_MAX;
+        return names.stream().limit(IMPORTERS_MAX).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more (see -o json)" : "")
+                + (incomplete ? ", and possibly others" : "");
     }
 
     private static String describeOrigin(HistoryPage.Write write) {

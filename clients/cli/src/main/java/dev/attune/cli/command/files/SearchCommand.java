@@ -5,6 +5,7 @@ import dev.attune.api.transfer.SearchResponse;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.command.support.PagedList;
 import dev.attune.cli.output.Table;
 import dev.attune.model.config.Coordinate;
 import java.util.Objects;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code search} command. */
 @Command(description = "Search file names, keys, values and all other text in all environments.")
 public final class SearchCommand extends BaseCommand {
+    private static final PagedList<SearchResponse> HITS = new PagedList<>(SearchResponse.class, "hits", "after", 200);
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -38,6 +41,12 @@ public final class SearchCommand extends BaseCommand {
     @Option(names = "--in", paramLabel = "ENV[/APP]", description = "Only this environment or application.")
     @Nullable String place;
 
+    @Option(names = "--limit", paramLabel = "N", description = "Number of matches to show (default: all).")
+    int limit = Integer.MAX_VALUE;
+
+    @Option(names = "--after", paramLabel = "CURSOR", description = "Continue a search that --limit has ended.")
+    @Nullable String after;
+
     @Override
     public Integer call() {
         if (place != null) {
@@ -51,7 +60,9 @@ public final class SearchCommand extends BaseCommand {
                 .query("app", application)
                 .query("tag", tag)
                 .query("owner", owner);
-        context.answer(context.client().get(path, SearchResponse.class), found -> {
+        var response = HITS.read(context.client(), path, after, limit, next -> {});
+        SearchResponse found = response.body();
+        context.answer(response.json(), () -> {
             Table table = Table.of("FILE", "KEY", "VALUE");
             for (SearchResponse.Hit hit : found.hits()) {
                 FileLocation at = hit.location();
@@ -62,6 +73,8 @@ public final class SearchCommand extends BaseCommand {
             }
             return context.show(table);
         });
+        if (found.after() == null) context.warnIfTruncated(response);
+        else if (!context.json()) context.terminal().say("For more matches, add --after " + found.after());
         return 0;
     }
 }

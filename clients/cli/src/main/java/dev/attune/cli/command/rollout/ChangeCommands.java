@@ -17,7 +17,6 @@ import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.ChangeEdits;
-import dev.attune.cli.command.support.ChangeLister;
 import dev.attune.cli.command.support.ChangeSubmitter;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
@@ -27,6 +26,7 @@ import dev.attune.cli.command.support.FailedRelease;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.MessageOption;
+import dev.attune.cli.command.support.PagedList;
 import dev.attune.cli.command.support.RollbackOptions;
 import dev.attune.cli.command.support.RollbackRunner;
 import dev.attune.cli.command.support.TimeArguments;
@@ -211,9 +211,22 @@ public final class ChangeCommands {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
 
+        @Option(names = "--open", description = "Only requests that are not released or rejected.")
+        boolean open;
+
+        @Option(
+                names = "--limit",
+                paramLabel = "N",
+                description = "Number of requests to show, newest first (default: all).")
+        int limit = Integer.MAX_VALUE;
+
+        @Option(names = "--before", paramLabel = "CHANGE", description = "Only requests that are older than this one.")
+        @Nullable String before;
+
         @Override
         public Integer call() {
-            var response = ChangeLister.readAll(context.client(), environment);
+            ApiPath list = path(environment).query("state", open ? "DRAFT,REVIEW,APPROVED,RELEASING" : null);
+            var response = PagedList.CHANGES.read(context.client(), list, before, limit, next -> {});
             context.answer(response, changes -> {
                 Table table = Table.of("CHANGE", "STATE", "AUTHOR", "CREATED", "FILES", "MESSAGE");
                 for (var each : changes.changes())
@@ -226,6 +239,8 @@ public final class ChangeCommands {
                             TimeFormatter.localizeMessage(each.message()));
                 return context.show(table);
             });
+            String older = response.body().before();
+            if (older != null && !context.json()) context.terminal().say("For older requests, add --before " + older);
             return 0;
         }
     }

@@ -3,12 +3,13 @@ package dev.attune.cli.command.transfer;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.changes.ChangeInfo;
+import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.apply.SourceClient;
-import dev.attune.cli.command.support.ChangeLister;
 import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.PagedList;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.cli.output.CliJson;
@@ -99,7 +100,13 @@ final class ImportReport {
     private static List<ChangeInfo> readChanges(SourceClient source, PlanResult result) {
         List<String> ids = result.changes().stream().map(SourceChange::id).toList();
         if (ids.isEmpty()) return List.of();
-        return ChangeLister.readAll(source.client(), source.environment()).body().changes().stream()
+        return PagedList.CHANGES
+                .readAll(
+                        source.client(),
+                        ApiPath.environment(source.environment()).resolve("changes"))
+                .body()
+                .changes()
+                .stream()
                 .filter(each -> ids.contains(each.id()))
                 .sorted(Comparator.comparingInt(each -> ids.indexOf(each.id())))
                 .toList();

@@ -6,14 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.client.config.Config;
 import dev.attune.config.record.Records;
-import dev.attune.model.Bytes;
 import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyStatus;
+import dev.attune.model.rollout.Answer;
 import dev.attune.spring.adapter.ComponentAdapter;
 import dev.attune.spring.adapter.PropertyChange;
 import dev.attune.spring.adapter.UndoLog;
 import dev.attune.testkit.TestServer;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -35,6 +34,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.chat.ChatOptions;
+import org.springframework.chat.ChatProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -192,29 +193,97 @@ final class DryRunForecastTest {
         return Started.app(server, name, Application.class, "pinned=1", "spring.profiles.active=blue");
     }
 
-    /** Asks again if a busy machine makes the instance miss the vote. */
     private static VoteResponse vote(String name, String text) {
-        Map<String, Object> edit = Map.of("application", name, "file", FILE, "base", 1, "text", text);
-        String body = Records.write(Map.of("edits", List.of(edit))).toUtf8();
-        return await().forever()
-                .pollDelay(Duration.ZERO)
-                .until(
-                        () -> {
-                            var response = Started.rest(server)
-                                    .sendAsync("POST", "/api/v1/envs/test/vote", body)
-                                    .join();
-                            assertThat(response.statusCode())
-                                    .as(response.body())
-                                    .isEqualTo(200);
-                            return Records.read(Bytes.utf8(response.body()), VoteResponse.class);
-                        },
-                        vote -> !vote.summary().contains("no response"));
+        return Started.dryRun(server, name, text);
     }
 
     private static List<String> describe(VoteResponse vote) {
         return Objects.requireNonNull(vote.forecast()).stream()
                 .map(each -> each.key() + " " + each.effect() + (each.warning() ? "! " + each.detail() : ""))
                 .toList();
+    }
+
+    @Test
+    void keyThatAProfileDocumentSets_isOverridden() throws Exception {
+        String profiles =
+                """
+
+                ---
+                {spring.config.activate.on-profile: blue, discount: 30, shop.hosts: [z]}
+                ---
+                {spring.config.activate.on-profile: green, greeting: moin}
+                """;
+        try (ConfigurableApplicationContext context = run("documents", "{discount: 1, shop.hosts: [a]}" + profiles)) {
+            String text = "{discount: 2, greeting: hi, shop.hosts: [a, b]}" + profiles;
+            assertThat(describe(vote("documents", text)))
+                    .containsExactlyInAnyOrder("discount overridden", "greeting live", "shop.hosts[1] overridden");
+
+            Started.release(server, context, text);
+            assertThat(Started.awaitStatus(context, "discount", KeyStatus.Effect.OVERRIDDEN))
+                    .contains("--profile blue");
+            assertThat(context.getBean(Checkout.class).discount).isEqualTo(30);
+            assertThat(Answer.describeInactive(context.getBean(Config.class).keyStatuses()))
+                    .as("the reason to pause a guarded rollout")
+                    .isEmpty();
+
+            Started.release(server, context, text.replace("30", "31"));
+            Started.awaitStatus(context, "discount", KeyStatus.Effect.LIVE);
+            assertThat(context.getBean(Checkout.class).discount).isEqualTo(31);
+        }
+    }
+
+    /** Like a chat client, it copies its options at startup, and takes those that the copy lacks from the original. */
+    static class ChatClient {
+        final ChatOptions defaults;
+        final String model;
+
+        ChatClient(ChatProperties properties) {
+            defaults = properties.getOptions();
+            model = defaults.getModel();
+        }
+
+        String request() {
+            return model + " " + defaults.getEffort();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableConfigurationProperties(ChatProperties.class)
+    @Import(ChatClient.class)
+    static class ChatApplication {}
+
+    @Test
+    void releaseThatActsInPart_isNotCalledIneffective() throws Exception {
+        server.put(Started.ENVIRONMENT, "chat", FILE, "chat.options.model: old");
+        String text = "chat.options: {model: new, effort: high}";
+        try (ConfigurableApplicationContext context = Started.app(server, "chat", ChatApplication.class)) {
+            assertThat(describe(vote("chat", text)))
+                    .containsExactly("chat.options.effort unknown", "chat.options.model unknown");
+
+            Started.release(server, context, text);
+            assertThat(context.getBean(ChatClient.class).request()).isEqualTo("old high");
+            assertThat(Started.awaitStatus(context, "chat.options.effort", KeyStatus.Effect.UNKNOWN))
+                    .contains("may mix old and new values");
+        }
+        try (ConfigurableApplicationContext context =
+                Started.app(server, "chat", ChatApplication.class, "attune.validation.reject-unverified=true")) {
+            assertThat(Started.vote(server, context, "marker", text.replace("new", "newer")))
+                    .contains("needs a restart");
+        }
+    }
+
+    @Test
+    void copiedKey_thatAnotherInstanceDoesNotRead_isNoWarning() throws Exception {
+        try (ConfigurableApplicationContext reader = run("mixed", "signing.secret: a");
+                ConfigurableApplicationContext other =
+                        Started.app(server, "mixed", ChatApplication.class, "attune.instance.id=other")) {
+            assertThat(List.of(reader, other)).allMatch(ConfigurableApplicationContext::isRunning);
+            VoteResponse vote = await().forever().until(() -> vote("mixed", "signing.secret: b"), each -> each.summary()
+                    .contains("2 of 2"));
+
+            assertThat(describe(vote)).containsExactlyInAnyOrder("signing.secret unknown", "signing.secret not_read");
+        }
     }
 
     @Test

@@ -190,7 +190,7 @@ class SpringCloudTest {
                     .containsExactly("new", "new", "{a=1, b=2}");
             awaitStatus(context, "map.b", LIVE);
             assertThat(awaitStatus(context, "mail.host", KeyStatus.Effect.UNKNOWN))
-                    .startsWith("copy ");
+                    .contains("IndirectApplication.copy()");
 
             release(server, context, "{db.password: new, map: {a: 1, b: 2}, lazy: new, mail.host: b}");
             assertThat(valueOf(context, "firstUse")).isEqualTo("new");

@@ -3,8 +3,11 @@ package dev.attune.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.api.apply.VoteResponse;
 import dev.attune.client.config.Config;
+import dev.attune.config.record.Records;
 import dev.attune.harness.rest.RestClient;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.spring.source.AttuneConnection;
 import dev.attune.testkit.TestServer;
@@ -95,6 +98,25 @@ final class Started {
             return "rejected: " + config.rejectedUpdate().orElseThrow().reason();
         awaitStatus(voter, marker, KeyStatus.Effect.NOT_READ);
         return "accepted";
+    }
+
+    /** Returns the dry run of a second release. Asks again if a busy machine makes the instance miss the vote. */
+    static VoteResponse dryRun(TestServer server, String name, String text) {
+        Map<String, Object> edit = Map.of("application", name, "file", "application.yaml", "base", 1, "text", text);
+        String body = Records.write(Map.of("edits", List.of(edit))).toUtf8();
+        return await().forever()
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> {
+                            var response = rest(server)
+                                    .sendAsync("POST", "/api/v1/envs/test/vote", body)
+                                    .join();
+                            assertThat(response.statusCode())
+                                    .as(response.body())
+                                    .isEqualTo(200);
+                            return Records.read(Bytes.utf8(response.body()), VoteResponse.class);
+                        },
+                        vote -> !vote.summary().contains("no response"));
     }
 
     /** Waits until a key has a status with this effect, and returns its detail. */

@@ -21,6 +21,9 @@ public record KeyStatus(String key, Effect effect, String detail) {
     /** Starts the detail of a key that was accepted although one of its validations failed to run. */
     public static final String NOT_VALIDATED = "not checked: a validation could not run, see the instance's log";
 
+    /** Starts the detail of a key that a profile's document overrides in the same file. The profile follows. */
+    public static final String BY_PROFILE_DOCUMENT = "a profile's document sets it; change it with --profile ";
+
     /** The maximum length of a key, in characters. */
     public static final int KEY_LENGTH_MAX = 256;
 
@@ -89,6 +92,13 @@ public record KeyStatus(String key, Effect effect, String detail) {
     /** Creates a status without a detail. */
     public KeyStatus(String key, Effect effect) {
         this(key, effect, "");
+    }
+
+    /** Returns whether the application is known to read the key. The starter names the field or bean that has an uncertain value. */
+    public boolean isKnownToBeRead() {
+        return effect == Effect.LIVE
+                || effect == Effect.RESTART_REQUIRED
+                || (effect == Effect.UNKNOWN && detail.contains(" has the value, "));
     }
 
     private static String truncate(String text, int lengthMax) {

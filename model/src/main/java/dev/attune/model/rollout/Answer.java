@@ -191,7 +191,10 @@ public record Answer(
         List<String> parts = new ArrayList<>();
         for (KeyStatus each : statuses) {
             if (each.effect() == KeyStatus.Effect.RESTART_REQUIRED) parts.add(each.key() + " needs a restart");
-            if (each.effect() == KeyStatus.Effect.OVERRIDDEN) parts.add(each.key() + " is overridden");
+            // The value may be meant for the instances of other profiles, so it does not pause their rollout.
+            if (each.effect() == KeyStatus.Effect.OVERRIDDEN
+                    && !each.detail().startsWith(KeyStatus.BY_PROFILE_DOCUMENT))
+                parts.add(each.key() + " is overridden");
         }
         if (parts.size() <= NAMED_KEYS_MAX) return String.join(", ", parts);
         return String.join(", ", parts.subList(0, NAMED_KEYS_MAX)) + " and " + (parts.size() - NAMED_KEYS_MAX)

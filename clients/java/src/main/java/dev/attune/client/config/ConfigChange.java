@@ -1,5 +1,6 @@
 package dev.attune.client.config;
 
+import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration before and after an update. */
@@ -42,13 +44,25 @@ public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
     }
 
     private static List<FileLayer> listImportsWithProfiles(FileContent file) {
-        // Without its zero bytes, UTF-16 has the same ASCII words as UTF-8.
         return file.layers().stream()
                 .skip(1)
-                .filter(each -> PROFILE_CONDITION
-                        .matcher(each.text().toUtf8().replace("\0", ""))
-                        .find())
+                .filter(each -> namesProfiles(each.text()))
                 .toList();
+    }
+
+    /** Returns whether a file may have, or have had, keys that {@link #changedKeys(String)} omits. */
+    boolean hasProfileDocuments(String name) {
+        return Stream.of(before, after)
+                .map(each -> each.files().get(name))
+                .anyMatch(file -> file != null
+                        && file.keys() != null
+                        && (namesProfiles(file.text())
+                                || !listImportsWithProfiles(file).isEmpty()));
+    }
+
+    private static boolean namesProfiles(Bytes text) {
+        // Without its zero bytes, UTF-16 has the same ASCII words as UTF-8.
+        return PROFILE_CONDITION.matcher(text.toUtf8().replace("\0", "")).find();
     }
 
     /** Returns the value of a key before the update. */

@@ -84,13 +84,14 @@ final class KeyStatusTable {
             if (file == null) continue;
             Map<String, Entry> entries = files.computeIfAbsent(file, none -> new LinkedHashMap<>());
             Entry former = entries.get(status.key());
+            boolean changed = former == null || (changedFiles.contains(file) && change.hasProfileDocuments(file));
             Entry entry = new Entry(
                     status,
                     generation,
                     former != null ? former.running : change.oldValue(status.key()),
-                    former == null || former.latest);
+                    changed || (former != null && former.latest));
             entries.put(status.key(), entry);
-            if (former == null) recorded.add(status);
+            if (changed) recorded.add(status);
         }
         return recorded;
     }

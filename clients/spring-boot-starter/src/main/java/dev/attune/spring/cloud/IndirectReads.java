@@ -14,9 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -34,16 +32,6 @@ record IndirectReads(ConfigurableListableBeanFactory factory, ReleaseAttempt att
     /** Returns the changed keys in the maps and lists that a bean has bound from the environment itself. */
     Set<ConfigurationPropertyName> findBoundKeys(String bean) {
         return isOwn(bean) && receives(bean, PropertyResolver.class) ? attempt.findKeysBelowReadsOf(bean) : Set.of();
-    }
-
-    /** Returns the singletons that were given a properties bean and have no field for it, so they can only have copied from it. */
-    List<String> findCopiers(String bean) {
-        Class<?> type = typeOf(bean);
-        if (!AnnotatedElementUtils.hasAnnotation(type, ConfigurationProperties.class)) return List.of();
-        return Arrays.stream(factory.getDependentBeans(bean))
-                .filter(each -> isOwn(each) && factory.containsSingleton(each) && receives(each, type))
-                .filter(each -> fieldTypes(each).stream().noneMatch(field -> field.isAssignableFrom(type)))
-                .toList();
     }
 
     private boolean reachesModifiedBean(String bean, Set<String> visited) {

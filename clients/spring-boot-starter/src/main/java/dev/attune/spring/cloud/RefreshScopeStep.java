@@ -72,8 +72,7 @@ public final class RefreshScopeStep implements ReleaseStep {
     private void report(ReleaseAttempt attempt, String name, Set<ConfigurationPropertyName> keys) {
         String component = describe(name);
         attempt.reportLive(name, keys, component);
-        for (String copier : new IndirectReads(factory, attempt).findCopiers(name.substring(TARGET_PREFIX.length())))
-            attempt.reportUnknown(copier, keys, copier + " may have copied the value at startup");
+        attempt.markRecreated(name, keys);
         for (String source : findSources(name))
             if (attempt.isModified(source) && isOnlyUsedByRefreshScope(source) && isSpring(source))
                 attempt.reportLive(source, attempt.keysOf(source), component);

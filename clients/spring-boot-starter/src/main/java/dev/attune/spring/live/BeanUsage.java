@@ -3,14 +3,11 @@ package dev.attune.spring.live;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.live.ReleaseAttempt.Finding;
-import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.util.ReflectionUtils;
 
 /** Determines whether the application uses the new values of an updated properties bean. */
 final class BeanUsage {
@@ -26,24 +23,10 @@ final class BeanUsage {
     Finding ofRebound(PropertiesBean bean, ConfigurationPropertyName key) {
         String type = bean.type().getSimpleName();
         if (isSpring(bean))
-            return holders.find(bean, key)
-                    .map(holder -> finding(
-                            bean,
-                            Effect.UNKNOWN,
-                            type + " has the value, and " + holder + " may read it while running"))
-                    .orElseGet(() -> readAtStartup(bean));
+            return holders.find(bean, key).map(holder -> heldBy(bean, holder)).orElseGet(() -> readAtStartup(bean));
         if (!isApplication(bean))
             return finding(bean, Effect.UNKNOWN, type + " has the value, but its library may have copied the old one");
-        // A component that a factory method binds gets the value through its own setter.
-        List<String> copiers = bean.isAnnotatedClass()
-                ? singletonDependents(bean).stream()
-                        .filter(dependent -> !holds(dependent, bean))
-                        .toList()
-                : List.of();
-        return copiers.isEmpty()
-                ? finding(bean, Effect.LIVE, type)
-                : finding(
-                        bean, Effect.UNKNOWN, type + " has the value, but " + copiers + " may have copied the old one");
+        return finding(bean, Effect.LIVE, type);
     }
 
     /** Returns the finding for a bean that its constructor binds. */
@@ -74,6 +57,15 @@ final class BeanUsage {
         return new Finding(bean.name(), effect, detail);
     }
 
+    /** A component that keeps its options, as a chat model does, often merges them with a copy from startup. */
+    private static Finding heldBy(PropertiesBean bean, RuntimeHolders.Holding holder) {
+        String type = bean.type().getSimpleName();
+        String detail = holder.options()
+                ? type + " has the value, and " + holder.bean() + " may mix old and new values until a restart"
+                : type + " has the value, and " + holder.bean() + " may read it while running";
+        return new Finding(bean.name(), Effect.UNKNOWN, detail, holder.options());
+    }
+
     private static Finding readAtStartup(PropertiesBean bean) {
         return finding(
                 bean,
@@ -86,20 +78,5 @@ final class BeanUsage {
         return !AutoConfigurationPackages.has(factory)
                 || AutoConfigurationPackages.get(factory).stream()
                         .anyMatch(each -> each.isEmpty() || name.startsWith(each + "."));
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private boolean holds(String dependent, PropertiesBean bean) {
-        Object singleton = factory.getSingleton(dependent);
-        if (singleton == null) return true;
-        Object target = AopProxyUtils.getSingletonTarget(singleton);
-        Object holder = target == null ? singleton : target;
-        Object injected = factory.getSingleton(bean.name());
-        boolean[] found = {false};
-        ReflectionUtils.doWithFields(holder.getClass(), field -> {
-            if (!field.getType().isPrimitive() && field.trySetAccessible())
-                found[0] |= field.get(Modifier.isStatic(field.getModifiers()) ? null : holder) == injected;
-        });
-        return found[0];
     }
 }

@@ -173,8 +173,10 @@ final class KeyStatusResolver {
     List<String> listKeysNeedingRestart(ReleaseAttempt attempt) {
         return attempt.diff().releasedKeys().stream()
                 .filter(attempt.diff().changedKeys()::contains)
-                .filter(key ->
-                        findWorst(attempt, PropertyDiff.nameOf(key), false).effect() == Effect.RESTART_REQUIRED)
+                .filter(key -> {
+                    Finding worst = findWorst(attempt, PropertyDiff.nameOf(key), false);
+                    return worst.effect() == Effect.RESTART_REQUIRED || worst.readOnce();
+                })
                 .sorted()
                 .toList();
     }

@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,6 +27,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -37,7 +37,6 @@ import org.springframework.util.ReflectionUtils;
 public final class LiveValues implements BeanPostProcessor {
     private final ConfigurableListableBeanFactory factory;
     private final boolean injecting;
-    private final StartupReadAnalyzer startupReads;
     private final Map<Class<?>, List<ValueInjectionPoint>> byType = new ConcurrentHashMap<>();
     private final Set<TrackedBean> beans = ConcurrentHashMap.newKeySet();
     private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
@@ -75,7 +74,6 @@ public final class LiveValues implements BeanPostProcessor {
     public LiveValues(ConfigurableListableBeanFactory factory, boolean injecting) {
         this.factory = factory;
         this.injecting = injecting;
-        this.startupReads = new StartupReadAnalyzer(factory);
     }
 
     @Override
@@ -196,6 +194,10 @@ public final class LiveValues implements BeanPostProcessor {
     private void report(ChangedPoint changed, Object bean, boolean injected, ReleaseAttempt attempt) {
         String name = changed.bean().name;
         ValueInjectionPoint point = changed.point();
+        if (injected || changed.bean().refreshScoped) {
+            ValueHolder holder = ValueHolder.ofValue(name, ClassUtils.getUserClass(bean), point);
+            changed.keys().forEach(key -> attempt.addHolder(key, holder));
+        }
         if (!injected) {
             attempt.report(
                     changed.keys(),
@@ -205,11 +207,7 @@ public final class LiveValues implements BeanPostProcessor {
             return;
         }
         attempt.markModified(name);
-        Optional<Finding> copied = point.member() instanceof Field field
-                ? startupReads.analyzeValue(name, bean.getClass(), field.getName())
-                : startupReads.analyzeSetter(
-                        name, bean.getClass(), point.member().getName());
-        attempt.report(changed.keys(), copied.orElseGet(() -> new Finding(name, Effect.LIVE, point.describe(name))));
+        attempt.report(changed.keys(), new Finding(name, Effect.LIVE, point.describe(name)));
     }
 
     /** Resolves and converts a value with the environment that the calling thread sees. */

@@ -37,7 +37,6 @@ final class PropertiesStep implements ReleaseStep {
     private final AttuneProperties.Live settings;
     private final ReleaseBinder binder;
     private final BeanUsage usage;
-    private final StartupReadAnalyzer startupReads;
     private final StartupRules startupRules;
     private final AutowireCapableBeanFactory factory;
     private final Predicate<String> turnedOff;
@@ -57,7 +56,6 @@ final class PropertiesStep implements ReleaseStep {
         this.settings = settings;
         this.binder = new ReleaseBinder(context);
         this.startupRules = new StartupRules(context, registry.reads(), metadata);
-        this.startupReads = new StartupReadAnalyzer(context.getBeanFactory());
         this.factory = context.getBeanFactory();
         this.usage = new BeanUsage(context.getBeanFactory());
     }
@@ -105,16 +103,19 @@ final class PropertiesStep implements ReleaseStep {
             if (finding == null) attempt.markModified(bean.name());
             Set<ConfigurationPropertyName> keys = new PropertiesChecker(binder, bean, attempt.diff()).findBoundKeys();
             attempt.markBound(keys);
-            for (ConfigurationPropertyName key : keys) {
-                if (finding != null) attempt.report(Set.of(key), finding);
-                // The forecast of all keys at startup lists only ineffective ones, so it skips the analysis of
-                // bytecode.
-                else
-                    attempt.report(
-                            Set.of(key),
-                            attempt.diff().isHypothetical() ? usage.ofRebound(bean, key) : judgeRebound(bean, key));
-            }
+            for (ConfigurationPropertyName key : keys)
+                report(attempt, bean, Set.of(key), finding != null ? finding : judgeRebound(bean, key));
         }
+    }
+
+    private static void report(
+            ReleaseAttempt attempt, PropertiesBean bean, Set<ConfigurationPropertyName> keys, Finding finding) {
+        attempt.report(keys, finding);
+        boolean mayBeLive = bean.isSingleton()
+                ? finding.effect() == Effect.LIVE && bean.instance() != null
+                : bean.isAnnotatedClass();
+        if (mayBeLive && !attempt.diff().isHypothetical())
+            keys.forEach(key -> attempt.addHolder(key, ValueHolder.ofProperty(bean, key)));
     }
 
     @Override
@@ -128,7 +129,7 @@ final class PropertiesStep implements ReleaseStep {
             attempt.markBound(keys);
             Finding unchanged =
                     isRetired(bean, keys, diff) ? Finding.ofSingleRead(bean.name(), bean.name()) : whyUnchanged(bean);
-            if (unchanged != null) attempt.report(keys, unchanged);
+            if (unchanged != null) report(attempt, bean, keys, unchanged);
             else attempt.run(bean.type().getSimpleName(), keys, () -> updated.put(bean, update(bean, keys, attempt)));
         }
         snapshots.publish(updated, attempt);
@@ -179,7 +180,7 @@ final class PropertiesStep implements ReleaseStep {
             Object created = rebinder.createValueObject();
             factory.autowireBean(created);
             callbacks.run(created);
-            attempt.report(keys, usage.ofValueObject(bean, snapshots.hasHandle(bean.name())));
+            report(attempt, bean, keys, usage.ofValueObject(bean, snapshots.hasHandle(bean.name())));
             return created;
         }
         Object instance = Objects.requireNonNull(bean.instance());
@@ -191,7 +192,7 @@ final class PropertiesStep implements ReleaseStep {
 
         Finding skipped = finding(bean, Effect.RESTART_REQUIRED, type + " has no getter or setter for this change");
         for (ConfigurationPropertyName key : keys)
-            attempt.report(Set.of(key), rebinder.wasSkipped(key) ? skipped : judgeRebound(bean, key));
+            report(attempt, bean, Set.of(key), rebinder.wasSkipped(key) ? skipped : judgeRebound(bean, key));
         return instance;
     }
 
@@ -204,7 +205,7 @@ final class PropertiesStep implements ReleaseStep {
                     bean,
                     Effect.UNKNOWN,
                     bean.type().getSimpleName() + " has the value, but its init method did not run again");
-        return startupReads.analyzeProperty(bean, key).orElse(found);
+        return found;
     }
 
     private static InitCallbacks findCallbacks(PropertiesBean bean) {

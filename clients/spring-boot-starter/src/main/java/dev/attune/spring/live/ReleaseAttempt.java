@@ -36,6 +36,8 @@ public final class ReleaseAttempt implements UndoLog {
     private final Map<ConfigurationPropertyName, String> skippedChecks = new HashMap<>();
     private final Set<ConfigurationPropertyName> boundKeys = new HashSet<>();
     private final Set<String> modifiedBeans = new HashSet<>();
+    private final Map<String, Set<ConfigurationPropertyName>> recreatedBeans = new HashMap<>();
+    private final Map<ConfigurationPropertyName, List<ValueHolder>> holders = new HashMap<>();
     private Set<ConfigurationPropertyName> failedKeys = Set.of();
     private String failedComponent = "";
 
@@ -119,9 +121,22 @@ public final class ReleaseAttempt implements UndoLog {
         return !modifiedBeans.isEmpty();
     }
 
-    /** Records that a bean may still use the old values of {@code keys}. */
-    public void reportUnknown(String bean, Set<ConfigurationPropertyName> keys, String detail) {
-        report(keys, new Finding(bean, Effect.UNKNOWN, detail));
+    /** Records that a refresh-scoped bean is recreated because of {@code keys}. */
+    public void markRecreated(String bean, Set<ConfigurationPropertyName> keys) {
+        recreatedBeans.put(bean, keys);
+    }
+
+    Map<String, Set<ConfigurationPropertyName>> recreatedBeans() {
+        return recreatedBeans;
+    }
+
+    /** Records where the value of a key is, so that {@link StartupReadAnalyzer} searches for its copies. */
+    void addHolder(ConfigurationPropertyName key, ValueHolder holder) {
+        holders.computeIfAbsent(key, each -> new ArrayList<>()).add(holder);
+    }
+
+    Map<ConfigurationPropertyName, List<ValueHolder>> holders() {
+        return holders;
     }
 
     /** Returns whether this attempt has given a bean new values. */

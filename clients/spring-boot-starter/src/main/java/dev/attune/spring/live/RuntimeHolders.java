@@ -27,12 +27,15 @@ final class RuntimeHolders {
     private final ConfigurableListableBeanFactory factory;
     private @Nullable Map<Object, String> holders;
 
+    /** @param options whether the bean holds a class of its own library, instead of one that exists only for binding */
+    record Holding(String bean, boolean options) {}
+
     RuntimeHolders(ConfigurableListableBeanFactory factory) {
         this.factory = factory;
     }
 
-    /** Returns the name of a bean that holds an object on the path from a properties bean to one of its keys. */
-    Optional<String> find(PropertiesBean bean, ConfigurationPropertyName key) {
+    /** Returns a bean that holds an object on the path from a properties bean to one of its keys. */
+    Optional<Holding> find(PropertiesBean bean, ConfigurationPropertyName key) {
         Map<Object, String> known = holders;
         if (known == null) {
             known = findAll();
@@ -40,16 +43,19 @@ final class RuntimeHolders {
         }
         Object part = bean.instance();
         for (int i = bean.prefix().getNumberOfElements(); part != null && i < key.getNumberOfElements(); i++) {
-            if (known.containsKey(part)) return Optional.of(known.get(part));
+            if (known.containsKey(part))
+                return Optional.of(
+                        new Holding(known.get(part), !part.getClass().getName().contains("Properties")));
             part = readPart(part, key.getElement(i, ConfigurationPropertyName.Form.UNIFORM));
         }
         return Optional.empty();
     }
 
     private static @Nullable Object readPart(Object owner, String property) {
-        for (Field field : owner.getClass().getDeclaredFields())
-            if (field.getName().equalsIgnoreCase(property) && isProperties(field))
-                return ReflectionUtils.getField(field, owner);
+        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass())
+            for (Field field : type.getDeclaredFields())
+                if (field.getName().equalsIgnoreCase(property) && mayHoldProperties(field))
+                    return ReflectionUtils.getField(field, owner);
         return null;
     }
 
@@ -63,16 +69,16 @@ final class RuntimeHolders {
             if (type.isAnnotationPresent(ConfigurationProperties.class)
                     || STARTUP_CLASS.matcher(type.getName()).matches()) continue;
             ReflectionUtils.doWithFields(
-                    type, field -> found.putIfAbsent(field.get(singleton), name), RuntimeHolders::isProperties);
+                    type, field -> found.putIfAbsent(field.get(singleton), name), RuntimeHolders::mayHoldProperties);
         }
         return found;
     }
 
-    private static boolean isProperties(Field field) {
+    private static boolean mayHoldProperties(Field field) {
         String type = field.getType().getName();
         return SpringClasses.includes(type)
                 && !Modifier.isStatic(field.getModifiers())
-                && type.contains("Properties")
+                && !field.getType().isEnum()
                 && field.trySetAccessible();
     }
 }

@@ -7,6 +7,7 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.KeyAliases;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -31,6 +33,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * not count as reading a key. Not thread-safe.
  */
 public final class PropertyDiff {
+    private static final ConfigurationPropertyName ON_PROFILE = nameOf("spring.config.activate.on-profile");
+
     private final AttuneConnection connection;
     private final String application;
     private final ConfigChange change;
@@ -245,6 +249,9 @@ public final class PropertyDiff {
                     && own.files().stream()
                             .anyMatch(file -> changedKeysOf(file.file()).contains(key)
                                     || (importedKeys.contains(key) && releasedFiles.contains(file.file())));
+            Optional<KeyStatus> hidden =
+                    own == null || !released || hypothetical ? Optional.empty() : explainProfileDocument(own, key);
+            if (hidden.isPresent()) return hidden.get();
             if (released && (hypothetical || importedKeys.contains(key)))
                 return new KeyStatus(key, Effect.LIVE, "the effective value is the same");
             if (winner == null || released)
@@ -254,6 +261,20 @@ public final class PropertyDiff {
                     : winner.source().getName();
             return new KeyStatus(key, Effect.OVERRIDDEN, source.toString());
         });
+    }
+
+    /** Returns the status of a key that was set for all profiles, if the winning source is a profile's document in the same file. */
+    private Optional<KeyStatus> explainProfileDocument(AttunePropertySource winner, String key) {
+        boolean setForAll = winner.files().stream()
+                .anyMatch(file -> changedKeysOf(file.file()).contains(key)
+                        && keysOf(change.after(), file.file()).containsKey(key));
+        String profiles = Arrays.stream(winner.getPropertyNames())
+                .filter(name -> nameOf(KeptKeys.nameOf(name)).equals(ON_PROFILE))
+                .map(name -> String.valueOf(winner.getProperty(name)))
+                .collect(Collectors.joining(","));
+        if (!setForAll || profiles.isEmpty()) return Optional.empty();
+        String argument = profiles.matches("[\\w.,-]+") ? profiles : "'" + profiles + "'";
+        return Optional.of(new KeyStatus(key, Effect.OVERRIDDEN, KeyStatus.BY_PROFILE_DOCUMENT + argument));
     }
 
     /** Returns the effective value of a key before the change, in a form for comparison. */

@@ -4,7 +4,6 @@ import dev.attune.api.apply.VoteResponse;
 import dev.attune.model.config.ChangeForecast.Entry;
 import dev.attune.model.config.ChangeForecast.Warning;
 import dev.attune.model.config.KeyStatus;
-import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
@@ -52,9 +51,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         for (ForecastGroup group : forecasts) {
             for (Entry each : group.forecast().entries()) {
                 counts.merge(new Row(group.application(), each), group.instances(), Integer::sum);
-                Effect effect = each.status().effect();
-                if (effect == Effect.LIVE || effect == Effect.RESTART_REQUIRED)
-                    read.add(each.status().key());
+                if (each.status().isKnownToBeRead()) read.add(each.status().key());
             }
         }
         return counts.entrySet().stream()

@@ -1,7 +1,9 @@
 package dev.attune.spring.live;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.Handle;
@@ -62,6 +64,8 @@ final class MethodBody extends MethodVisitor {
     private final String owner;
     private final boolean hasThis;
     private final List<Instruction> instructions = new ArrayList<>();
+    private final Set<Label> labels = new HashSet<>();
+    private boolean hasLoop;
     private boolean afterThis;
     private boolean afterSum;
     // The instruction whose result is on top of the stack, if that is known.
@@ -72,6 +76,10 @@ final class MethodBody extends MethodVisitor {
         super(SpringAsmInfo.ASM_VERSION);
         this.owner = owner;
         this.hasThis = hasThis;
+    }
+
+    boolean hasLoop() {
+        return hasLoop;
     }
 
     List<Instruction> instructions() {
@@ -141,7 +149,18 @@ final class MethodBody extends MethodVisitor {
     }
 
     @Override
+    public void visitLabel(Label label) {
+        labels.add(label);
+    }
+
+    @Override
+    public void visitEnd() {
+        labels.clear();
+    }
+
+    @Override
     public void visitJumpInsn(int opcode, Label label) {
+        hasLoop |= labels.contains(label);
         skip(true);
     }
 

@@ -121,6 +121,8 @@ final class StartupCode {
             classes.read(each).methods().forEach((signature, body) -> {
                 if (signature.startsWith("<init>") ? each == type : body.storesInInstance())
                     entries.put(signature, Rerun.ON_REFRESH);
+                // A main method with a loop does the work of a console application.
+                if (signature.startsWith("main(") && !body.hasLoop()) entries.put(signature, Rerun.NEVER);
             });
             callbacks.addAll(listCallbacks(each));
         }

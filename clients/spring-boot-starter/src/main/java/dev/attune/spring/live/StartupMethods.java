@@ -51,7 +51,6 @@ final class StartupMethods {
     /** Returns whether a method may run only once, although its bean is created again. */
     static boolean mayRunOnce(Method method) {
         return runsAtStartup(method)
-                || method.getName().equals("main")
                 || hasAnnotation(method, "Cacheable")
                 || (!method.isBridge()
                         && listEvents(method).stream()

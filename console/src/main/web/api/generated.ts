@@ -893,12 +893,43 @@ export interface components {
             /** @description The file of each application that changed last. */
             newest: components["schemas"]["FileNamePageEntry"][];
         };
+        ErasureSummary: {
+            name: string;
+            /** Format: int32 */
+            files: number;
+            /** Format: int32 */
+            releases: number;
+            /** Format: int32 */
+            changes: number;
+            /** Format: int32 */
+            rollouts: number;
+            /**
+             * Format: int32
+             * @description The number of internal keys.
+             */
+            keys: number;
+            /** @description The settings and channels of the environment that lose the application. */
+            rules: string[];
+            /** @description The tokens, users, groups and trust rules with a grant that selects the name. They stay. */
+            grantHolders: string[];
+            /** @description The current files of other applications that keep a value through a reference. */
+            referrers: string[];
+        };
         ExposedReleases: {
             keys: string[];
             /** @description Oldest first. */
             releases: number[];
             /** @description The open change requests that have one too. A purge leaves their contents. */
             openChanges: string[];
+            /** @description The other files that have one of the values. Only with copies=true, and absent if there are none. */
+            copies?: components["schemas"]["ExposedReleasesCopy"][];
+        };
+        ExposedReleasesCopy: {
+            file: string;
+            releases: number[];
+            /** @description Whether instances get one of them. */
+            current: boolean;
+            reference: boolean;
         };
         FacadeList: {
             /** @description Their names, as in --facade. */
@@ -3095,7 +3126,9 @@ export type EnvironmentSettingsResponse = components['schemas']['EnvironmentSett
 export type EnvironmentSettingsResponseFreeze = components['schemas']['EnvironmentSettingsResponseFreeze'];
 export type EnvironmentSettingsResponseTuning = components['schemas']['EnvironmentSettingsResponseTuning'];
 export type EnvironmentSummary = components['schemas']['EnvironmentSummary'];
+export type ErasureSummary = components['schemas']['ErasureSummary'];
 export type ExposedReleases = components['schemas']['ExposedReleases'];
+export type ExposedReleasesCopy = components['schemas']['ExposedReleasesCopy'];
 export type FacadeList = components['schemas']['FacadeList'];
 export type FileDrift = components['schemas']['FileDrift'];
 export type FileList = components['schemas']['FileList'];

@@ -58,6 +58,9 @@ public final class RestoreTool implements ToolProvider {
         @Option(names = "--consensus", defaultValue = "raft")
         private String consensus = "raft";
 
+        @Option(names = "--restore-hold")
+        private boolean hold;
+
         Arguments(PrintWriter out, PrintWriter err) {
             this.out = out;
             this.err = err;
@@ -69,7 +72,7 @@ public final class RestoreTool implements ToolProvider {
                 NodeOptions options = NodeOptions.single(new MemberId(id), dataDirectory, 0, 0)
                         .withPeers(ServerSettings.members(peers))
                         .withEngine(Engine.named(consensus));
-                printResult(Restore.into(options, file));
+                printResult(Restore.into(options, file, hold));
                 return 0;
             } catch (AttuneException | IllegalArgumentException | IOException e) {
                 err.println("attune: " + e.getMessage());
@@ -80,6 +83,7 @@ public final class RestoreTool implements ToolProvider {
 
         private void printResult(Restore.Restored restored) {
             out.println(restored.describe() + " into " + dataDirectory);
+            restored.warning().ifPresent(out::println);
             out.println("The directory uses the consensus engine " + consensus + ", as set by --consensus.");
             if (!peers.isEmpty()) out.println("Do the same for every other member, with the same file and --peers.");
             out.println("Next: attune server --data-dir " + dataDirectory + " --id " + id

@@ -121,7 +121,7 @@ public final class ServerMain implements Callable<Integer> {
             NodeOptions options = settings.nodeOptions();
             preparation.await();
             if (settings.restore().isPresent())
-                printRestored(Restore.into(options, settings.restore().get()), out);
+                printRestored(Restore.into(options, settings.restore().get(), settings.restoreHold()), out);
             if (options.isWitness()) {
                 WitnessNode witness = WitnessNode.start(options, process::fatal);
                 process.follow(witness::close, witness::renewCertificates);
@@ -202,6 +202,7 @@ public final class ServerMain implements Callable<Integer> {
     }
 
     private static void printRestored(Restore.Restored restored, PrintWriter out) {
+        restored.warning().ifPresent(out::println);
         out.println(restored.describe());
         out.flush();
     }

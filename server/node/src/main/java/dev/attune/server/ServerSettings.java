@@ -210,6 +210,12 @@ final class ServerSettings {
     private @Nullable Path restore;
 
     @Option(
+            names = "--restore-hold",
+            description =
+                    "With --restore: send no notifications and release no scheduled changes until attune cluster accept-restore.")
+    private boolean restoreHold;
+
+    @Option(
             names = "--consensus",
             paramLabel = "ENGINE",
             defaultValue = "raft",
@@ -313,6 +319,10 @@ final class ServerSettings {
         return dataDirectory;
     }
 
+    boolean restoreHold() {
+        return restoreHold;
+    }
+
     Optional<Path> restore() {
         return Optional.ofNullable(restore);
     }
@@ -354,6 +364,7 @@ final class ServerSettings {
         Optional<PeerTls> peerTls = peerTls();
         if (restore != null && join != null)
             throw refused("--restore starts a new cluster and --join joins a running one; use one of them");
+        if (restoreHold && restore == null) throw refused("--restore-hold needs --restore");
         if (replace != null && join == null) throw refused("--replace needs --join");
         if (voter && join == null) throw refused("--voter needs --join");
         refuseOpenListeners(tls.isPresent(), peerTls.isPresent());

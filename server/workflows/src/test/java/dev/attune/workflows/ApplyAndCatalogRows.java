@@ -25,6 +25,7 @@ import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.apply.SourceRef;
 import dev.attune.workflows.catalog.CatalogService;
+import dev.attune.workflows.catalog.ErasureService;
 import dev.attune.workflows.rules.RuleService;
 import java.time.Clock;
 import java.util.List;
@@ -103,6 +104,9 @@ final class ApplyAndCatalogRows {
                 "CatalogService.delete/3",
                 Set.of(Verb.ADMIN),
                 ServiceMatrix.run(by -> catalog.delete(by, "prod", "empty")));
+        ErasureService erasure = new ErasureService(reads, audit);
+        matrix.row("ErasureService.preview/3", Permission.ADMIN, by -> erasure.preview(by, "prod", "empty"));
+        matrix.row("ErasureService.erase/3", Permission.ADMIN, by -> erasure.erase(by, "prod", "empty"));
         matrix.row("CatalogService.readSettings/1", Permission.KNOWN, catalog::readSettings);
         matrix.row(
                 "CatalogService.putSettings/2",

@@ -31,6 +31,7 @@ import dev.attune.services.transfer.EnvironmentExporter;
 import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.bulk.BulkFileService;
 import dev.attune.workflows.catalog.CatalogService;
+import dev.attune.workflows.catalog.ErasureService;
 import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryQuery;
 import dev.attune.workflows.history.HistoryService;
@@ -75,6 +76,7 @@ final class WorkflowPermissionsTest {
                 ApplyService.class,
                 BulkFileService.class,
                 CatalogService.class,
+                ErasureService.class,
                 RuleService.class,
                 DraftService.class,
                 HistoryService.class,
@@ -164,7 +166,7 @@ final class WorkflowPermissionsTest {
                         by, exported, MemoryBudget.ofHeap().responses().reservation()));
 
         matrix.row("BulkFileService.purge/4", Set.of(Verb.ADMIN), by -> bulk.purge(by, FILE, 1, ""));
-        matrix.row("BulkFileService.findExposed/2", Set.of(Verb.READ), by -> bulk.findExposed(by, FILE));
+        matrix.row("BulkFileService.findExposed/4", Set.of(Verb.READ), by -> bulk.findExposed(by, FILE, "", true));
         matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> bulk.retain(by, "prod"));
     }
 

@@ -291,7 +291,10 @@ public final class ApplyPlanner {
             for (List<DesiredFile> part :
                     ReleaseOrder.split(files, DriftRequest.FILES_PER_REQUEST, PlannedFile::sizeOf)) {
                 DriftResponse response = source.compare(new DriftRequest(from, part));
-                ApiValues.orEmpty(response.codedWarnings()).forEach(each -> codedByMessage.put(each.message(), each));
+                for (CodedWarning each : ApiValues.orEmpty(response.codedWarnings())) {
+                    codedByMessage.put(each.message(), each);
+                    if (each.code().equals(WarningCode.REFERENCE_STALE.word())) warnings.add(each);
+                }
                 Iterator<FileDrift> drifts = response.files().iterator();
                 for (DesiredFile each : part) {
                     FileDrift drift = drifts.next();

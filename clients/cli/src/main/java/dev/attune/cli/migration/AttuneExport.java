@@ -69,6 +69,18 @@ final class AttuneExport implements SourceSystem.Reader {
                 .orElse(null);
     }
 
+    /** Returns whether the server wrote these files: the settings name an environment, and all else is in the folders of applications and overlays. */
+    static boolean isExport(SourceFiles source) {
+        byte[] settings = source.files().get(SETTINGS);
+        if (settings == null) return false;
+        FolderManifest manifest = FolderManifest.parse(SETTINGS, settings);
+        return manifest.form() != null
+                && manifest.environment() != null
+                && source.files().keySet().stream()
+                        .allMatch(path ->
+                                path.equals(SETTINGS) || path.startsWith(".") || path.split("/", -1).length >= 3);
+    }
+
     static ImportedEnvironment readApplication(ImportOptions options, SourceFiles source, String application) {
         var builder = new EnvironmentBuilder(options, source);
         byte[] settings = source.files().remove(SETTINGS);

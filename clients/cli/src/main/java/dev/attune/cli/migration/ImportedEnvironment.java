@@ -71,4 +71,27 @@ public record ImportedEnvironment(
     public static String settingsKey(Coordinate file) {
         return file.application() + "/" + file.file();
     }
+
+    /** Returns the files of one application, without the settings of the environment. Fails if it has none. */
+    public ImportedEnvironment selectApplication(String application) {
+        Map<Coordinate, byte[]> own = new LinkedHashMap<>(files);
+        own.keySet().removeIf(file -> !file.application().equals(application));
+        if (own.isEmpty())
+            throw new IllegalArgumentException("the export has no application " + application
+                    + " (expected: its own name, or --rename OLD=" + application + ")");
+        return new ImportedEnvironment(from, own, settings, null, skipped, notes, origins, refused, warnings);
+    }
+
+    public ImportedEnvironment withWarning(CodedWarning added) {
+        return new ImportedEnvironment(
+                from,
+                files,
+                settings,
+                rules,
+                skipped,
+                notes,
+                origins,
+                refused,
+                Stream.concat(warnings.stream(), Stream.of(added)).toList());
+    }
 }

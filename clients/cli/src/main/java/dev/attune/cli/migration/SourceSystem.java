@@ -42,6 +42,11 @@ public enum SourceSystem {
         return AttuneExport.readApplication(options, source, application);
     }
 
+    /** Returns whether the files are an export of Attune, zipped or unpacked. */
+    public static boolean isExport(ImportOptions options, SourceFiles source) {
+        return !options.excludes(AttuneExport.SETTINGS) && AttuneExport.isExport(source);
+    }
+
     private static void exclude(ImportOptions options, SourceFiles source) {
         List<String> paths = new ArrayList<>(source.files().keySet());
         Stream.concat(source.refused().stream(), source.skipped().stream()).forEach(each -> paths.add(each.path()));

@@ -30,10 +30,20 @@ public final class SecretComparison {
         if (SecretSyntax.isEncryptedFile(secret.text()))
             return isSecretAsAWhole(other) ? List.of() : List.of(secret.file());
         if (!haveKeys()) return new SecretLines(secret.text()).findPlaintext(new SecretLines(other.text()));
-        return findKeys(value -> !value.isEmpty()
+        return findKeys(SecretComparison::isPlaintext);
+    }
+
+    /** Returns whether a value is only a placeholder without a default. */
+    public static boolean isPlaceholder(String value) {
+        return LONE_PLACEHOLDER.matcher(value).matches();
+    }
+
+    /** Returns whether a value could be a password that anybody can read. */
+    public static boolean isPlaintext(String value) {
+        return !value.isEmpty()
                 && !ForeignCiphers.isForeign(value)
                 && !SecretMarks.isSecret(value)
-                && !LONE_PLACEHOLDER.matcher(value).matches());
+                && !isPlaceholder(value);
     }
 
     /** Returns the names of the secrets that the other version does not have at all. */

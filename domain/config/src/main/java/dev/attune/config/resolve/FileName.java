@@ -10,7 +10,7 @@ public record FileName(String application, String file) {
     }
 
     /** Reads {@code app/file}, or {@code file} of {@code application}. */
-    static FileName parse(String application, String text) {
+    public static FileName parse(String application, String text) {
         int slash = text.indexOf('/');
         return slash < 0
                 ? new FileName(application, text)

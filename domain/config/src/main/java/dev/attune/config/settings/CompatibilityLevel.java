@@ -108,6 +108,10 @@ public record CompatibilityLevel(int number) {
         CAREFUL_FILE_ROLLBACK(
                 6,
                 "rollback FILE refuses to change another application, to empty its own, to undo a rollback or to skip a refused write."),
+        NAMES_ERASABLE(6, "An administrator can erase a deleted application or environment."),
+        RESTORES_HOLD_RELEASES(6, "After a restore, overdue scheduled changes and staged rollouts wait for a person."),
+        EXPORTS_RECOGNIZED(
+                6, "apply ENV/APP takes the application from an export, instead of reading the export as its folder."),
         UNDOS_RESTART(6, "The rollback of a release with --restart restarts instances too."),
         STOPPED_EDITS_STAY(
                 6,

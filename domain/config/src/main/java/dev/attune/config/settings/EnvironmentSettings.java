@@ -130,6 +130,17 @@ public record EnvironmentSettings(
                 approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, next);
     }
 
+    /** Returns these settings without the approvals and emergency policies of an application. */
+    public EnvironmentSettings withoutApplication(String application) {
+        Map<String, Integer> next = new TreeMap<>(applicationApprovals);
+        next.remove(application);
+        List<String> policies = emergencyPolicies.stream()
+                .filter(each -> !each.startsWith(application + "/"))
+                .toList();
+        return new EnvironmentSettings(
+                approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, policies, next);
+    }
+
     /** Describes the approvals and the present or future freezes that these settings have and the next ones lack. */
     public List<String> listRelaxedBy(EnvironmentSettings next, long nowMillis) {
         List<String> relaxed = new ArrayList<>();

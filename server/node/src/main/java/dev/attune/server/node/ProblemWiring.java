@@ -4,6 +4,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenProblems;
+import dev.attune.services.changes.HeldSchedules;
 import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.OverdueRestarts;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -44,6 +45,7 @@ final class ProblemWiring {
         local.add("handshakes", upgrades);
         local.add("restarts", new OverdueRestarts(instances));
         shared.add("channels", new FailingChannels(store));
+        shared.add("schedules", new HeldSchedules(store));
         MemberProblems members = new MemberProblems(core, transport, local, clock);
         monitor = new ProblemMonitor(
                 store,

@@ -1,6 +1,8 @@
 package dev.attune.server.node;
 
 import dev.attune.access.Role;
+import dev.attune.config.change.ScheduledRelease;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.StateMachine;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -17,6 +19,7 @@ import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.cluster.Member;
+import dev.attune.services.cluster.RestoreHold;
 import dev.attune.services.cluster.RestoreService;
 import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.rollouts.OpenVotes;
@@ -61,8 +64,17 @@ public final class Restore {
      * @param from the id of the backup's cluster
      * @param clusterId the id of the new cluster; empty if its first leader will choose it
      * @param revision the newest revision, including the writes for the new identity and the aborts of open votes
+     * @param unheldSchedules the number of scheduled changes that will be released even if they are overdue
      */
-    public record Restored(String from, String clusterId, long revision) {
+    public record Restored(String from, String clusterId, long revision, int unheldSchedules) {
+        public Optional<String> warning() {
+            return unheldSchedules == 0
+                    ? Optional.empty()
+                    : Optional.of(
+                            "warning: scheduled changes in the backup: " + unheldSchedules
+                                    + ". Below compatibility level 6, overdue ones are released at once, unless you restore with --restore-hold.");
+        }
+
         /** Returns the line that reports the restore. */
         public String describe() {
             return "restored revision " + revision + " of cluster " + from + " as new cluster "
@@ -78,6 +90,11 @@ public final class Restore {
      * @throws DamagedSnapshotException if the backup is corrupt; nothing is created then
      */
     public static Restored into(NodeOptions options, Path backup) throws IOException {
+        return into(options, backup, false);
+    }
+
+    /** @param hold whether notifications and schedules wait until the restore is accepted */
+    public static Restored into(NodeOptions options, Path backup, boolean hold) throws IOException {
         Path directory = options.dataDirectory();
         requireEmpty(directory);
         SnapshotHeader header = verified(backup);
@@ -92,7 +109,7 @@ public final class Restore {
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         boolean done = false;
         try {
-            Restored restored = write(options, backup, header);
+            Restored restored = write(options, backup, header, hold);
             done = true;
             return restored;
         } finally {
@@ -126,10 +143,12 @@ public final class Restore {
         }
     }
 
-    private static Restored write(NodeOptions options, Path backup, SnapshotHeader header) throws IOException {
+    private static Restored write(NodeOptions options, Path backup, SnapshotHeader header, boolean hold)
+            throws IOException {
         String networkId = networkId(options, header);
         String clusterId = options.peers().size() > 1 ? "" : UUID.randomUUID().toString();
         Path directory = options.dataDirectory();
+        int unheld;
         long revision;
         try (Store store =
                         Store.open(MvRevisionStore.open(DataDirectory.state(directory), RevisionOptions.defaults()));
@@ -137,10 +156,18 @@ public final class Restore {
             store.restore(content);
             NodeIdentity.requireSupported(backup.toString(), StoredLevel.readFormat(range -> read(store, range)));
             long index = store.appliedIndex() + 1;
-            CommandResult done = store.apply(index, new Command.Mutate(null, newIdentity(store, options, clusterId)));
+            boolean waits = hold
+                    || StoredLevel.read(range -> read(store, range))
+                            .enables(CompatibilityLevel.Behavior.RESTORES_HOLD_RELEASES);
+            unheld = waits ? 0 : read(store, ScheduledRelease.all()).size();
+            // Without a hold, the writes equal those of earlier versions, which may restore the other members.
+            Operation holding =
+                    waits ? new RestoreHold(store.revision(), hold, 0).store() : Operation.Delete.of(RestoreHold.KEY);
+            CommandResult done =
+                    store.apply(index, new Command.Mutate(null, newIdentity(store, options, clusterId, holding)));
             if (done.error() != null) throw new IOException("the new identity was refused: " + done.message());
             store.commit();
-            for (Operation each : OpenVotes.listAborts(range -> read(store, range))) {
+            for (Operation each : OpenVotes.listAborts(range -> read(store, range), waits)) {
                 CommandResult aborted = store.apply(++index, new Command.Mutate(null, each));
                 if (aborted.error() != null)
                     throw new IOException("a rollout could not be aborted: " + aborted.message());
@@ -152,7 +179,7 @@ public final class Restore {
             revision = store.revision();
         }
         new NodeIdentity(options.id(), networkId, options.consensus().engine(), false, true).write(directory);
-        return new Restored(header.clusterId(), clusterId, revision);
+        return new Restored(header.clusterId(), clusterId, revision, unheld);
     }
 
     /** A witness has no data to restore, and needs only the identity of its cluster. */
@@ -160,7 +187,7 @@ public final class Restore {
         String networkId = networkId(options, header);
         new NodeIdentity(options.id(), networkId, options.consensus().engine(), true, false)
                 .write(options.dataDirectory());
-        return new Restored(header.clusterId(), "", 0);
+        return new Restored(header.clusterId(), "", 0, 0);
     }
 
     /** Returns a network id that differs from the old cluster's, even with the same addresses. */
@@ -175,8 +202,8 @@ public final class Restore {
     }
 
     /** Removes the old members; the new ones announce themselves. Tokens stay, and a given one is added unless it was revoked. */
-    private static Operation newIdentity(Store store, NodeOptions options, String clusterId) {
-        List<Operation> changes = new ArrayList<>();
+    private static Operation newIdentity(Store store, NodeOptions options, String clusterId, Operation holding) {
+        List<Operation> changes = new ArrayList<>(List.of(holding));
         changes.add(Operation.Put.of(RestoreService.PREDECESSORS, predecessors(store)));
         changes.add(Operation.Delete.of(RestoreService.ACCEPTED));
         changes.add(

@@ -57,6 +57,7 @@ import dev.attune.workflows.bulk.BulkFileRoutes;
 import dev.attune.workflows.bulk.BulkFileService;
 import dev.attune.workflows.catalog.CatalogRoutes;
 import dev.attune.workflows.catalog.CatalogService;
+import dev.attune.workflows.catalog.ErasureService;
 import dev.attune.workflows.drafts.DraftRoutes;
 import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryService;
@@ -162,7 +163,7 @@ final class ServiceWiring {
                         audit,
                         rollouts.service()))
                 .mount(table);
-        new CatalogRoutes(new CatalogService(reads, files, audit)).mount(table);
+        new CatalogRoutes(new CatalogService(reads, files, audit), new ErasureService(reads, audit)).mount(table);
         OverviewService.Sources waiting = new OverviewService.Sources(
                 files,
                 settings,

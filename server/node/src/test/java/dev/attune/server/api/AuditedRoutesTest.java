@@ -62,6 +62,8 @@ final class AuditedRoutesTest {
             Map.entry("deleteEnvironment", "environment.delete"),
             Map.entry("putApplication", "application.put"),
             Map.entry("deleteApplication", "application.delete"),
+            Map.entry("eraseApplication", "application.erase"),
+            Map.entry("eraseEnvironment", "environment.erase"),
             Map.entry("copyEnvironmentRules", "rules.copy"),
             Map.entry("copyApplicationRules", "rules.copy"),
             Map.entry("putCatalogSettings", "catalog.settings"),
@@ -246,12 +248,15 @@ final class AuditedRoutesTest {
                 "{\"message\":\"\",\"release\":true,\"retry\":true,\"files\":" + files + "}");
         as.done("GET", source, "");
         as.done("POST", source, "{\"adopt\":[],\"forget\":[\"a/default/a.txt\"],\"keepChanges\":[]}");
+        as.done("PUT", "/api/v1/cluster/level", "{\"level\": 6}");
         for (String path : List.of("/api/v1/envs/empty", "/api/v1/envs/applied/apps/empty")) {
             as.done("PUT", path, "{}");
             as.done("GET", path + "/rules", "");
             as.done("POST", path + "/rules/copy?to=renamed", "");
             as.done("GET", path, "");
             as.done("DELETE", path, "");
+            as.done("GET", path + "/erasure", "");
+            as.done("POST", path + "/erasure", "");
         }
         as.done("PUT", "/api/v1/catalog/settings", "{\"strict\":false}");
         as.done("GET", "/api/v1/catalog/settings", "");

@@ -31,8 +31,8 @@ final class ChangeScheduler {
 
     /** Releases the due changes. A change that cannot be released stays approved, and its note says why. */
     void releaseDue() {
-        List<ScheduledRelease> planned = stored.listDue();
         long now = clock.millis();
+        List<ScheduledRelease> planned = stored.listDue(now);
         long interval = now / WARM_UP_INTERVAL_MILLIS;
         boolean warmsUp = lastWarmUp.getAndSet(interval) != interval;
 

@@ -236,11 +236,9 @@ final class StoredChanges {
         return texts;
     }
 
-    /** Returns all scheduled releases, earliest first. */
-    List<ScheduledRelease> listDue() {
-        return reads.range(ScheduledRelease.all(), ReadLevel.STALE).stream()
-                .map(each -> ScheduledRelease.parse(each.key()))
-                .toList();
+    /** Returns the scheduled releases that no restore holds, earliest first. */
+    List<ScheduledRelease> listDue(long nowMillis) {
+        return new HeldSchedules(reads).listReleasable(nowMillis);
     }
 
     /** Commits a state transition. Fails with {@code CONFLICT} if the change was modified concurrently. */

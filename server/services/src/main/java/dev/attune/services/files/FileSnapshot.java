@@ -173,12 +173,20 @@ public record FileSnapshot(
      * @param undone whether the file is back at its earlier release, or keeps the current one
      */
     public FileSnapshot withoutLocks(Set<Long> ended, boolean undone) {
-        Pointer free = pointer.orElseThrow().endChanges(ended, undone, StoredPointers.findHashes(view, file));
+        return withPointer(pointer.orElseThrow().endChanges(ended, undone, StoredPointers.findHashes(view, file)));
+    }
+
+    /** Returns the snapshot of a file without a pointer, as if it had been deleted after this release. */
+    public FileSnapshot continueAfter(long release) {
+        return withPointer(new Pointer(0, release, "", "", 0, 0));
+    }
+
+    private FileSnapshot withPointer(Pointer assumed) {
         return new FileSnapshot(
                 view,
                 cache,
                 file,
-                Optional.of(free),
+                Optional.of(assumed),
                 settings,
                 settingsRevision,
                 environment,

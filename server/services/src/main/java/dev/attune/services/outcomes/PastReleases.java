@@ -72,6 +72,7 @@ public final class PastReleases {
         while (number > 0 || unvisited > 0) {
             long next = number > 0 ? number : unvisited;
             StoredRelease stored = read(file, next).orElse(null);
+            if (stored == null && number == 0 && ErasedName.covers(view, file, next)) break;
             if (stored == null) return new Found(next, Certainty.PRUNED);
             ReleaseOutcome outcome = findOutcome(file, pointer, stored);
             unvisited = Math.min(unvisited, next - 1);

@@ -69,8 +69,9 @@ final class BatchPlanner {
     /** @param replaced the rollouts that the batch ends, whose locks do not count */
     Plan plan(StoreView view, FileSnapshot.SettingsCache cache, Set<Long> replaced) {
         RequestMemory.announce(batch.edits().size() * FILE_BYTES);
+        ReusedNames names = new ReusedNames(view, batch.metadata().timeMillis());
         for (FileEdit each : batch.edits())
-            add(each, unlock(each, FileSnapshot.read(view, cache, each.file()), replaced));
+            add(each, names.prepare(each, unlock(each, FileSnapshot.read(view, cache, each.file()), replaced)));
         validateAll(new Importers(view, pending.contents()));
 
         List<Plan.PlannedEdit> valid = new ArrayList<>();

@@ -1,6 +1,9 @@
 package dev.attune.services.retention;
 
+import dev.attune.access.FilePermissions;
+import dev.attune.api.ApiValues;
 import dev.attune.api.files.ExposedReleases;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.Change;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
@@ -11,21 +14,30 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.http.RequestWarnings;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the releases of a file that have a plaintext value for a key that is now a secret. Thread-safe; blocks. */
 final class ExposureScanner {
-    private static final int PAGE_RELEASES = 20;
 
     private final KeyspaceClient reads;
 
@@ -33,22 +45,79 @@ final class ExposureScanner {
         this.reads = reads;
     }
 
-    ExposedReleases scan(Coordinate file) {
+    /** See {@link ReleaseRetention#findExposed}. */
+    ExposedReleases scan(Coordinate file, String key, @Nullable FilePermissions searcher) {
         Pointer pointer = reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE)
                 .map(Pointer::decode)
-                .filter(each -> !each.isDeleted())
                 .orElseThrow(() -> FilePlanner.notFound(file));
-        Document current = readIfSecret(file, pointer).orElse(null);
-        if (current == null) return new ExposedReleases(List.of(), List.of(), List.of());
+        Document current = readLast(file, pointer).orElse(null);
+        if (current == null || (key.isEmpty() && searcher == null && !SecretSyntax.mayHaveEncrypted(current.bytes())))
+            return new ExposedReleases(List.of(), List.of(), List.of(), null);
+        Function<Document, List<String>> findShown = other -> key.isEmpty()
+                ? new SecretComparison(current, other).findPlaintext()
+                : listPlaintext(other, Set.of(key));
+        Set<String> placeholders = key.isEmpty() && searcher != null ? listPlaceholders(current) : Set.of();
+        CopyFinder copies = new CopyFinder(reads, file);
         Set<String> keys = new TreeSet<>();
         List<Long> releases = new ArrayList<>();
-        for (long from = 1; from <= pointer.latest(); from += PAGE_RELEASES)
-            reads.each(FileKeys.releases(file, from, from + PAGE_RELEASES), PAGE_RELEASES, ReadLevel.STALE, each -> {
-                StoredRelease other = StoredRelease.decode(each);
-                List<String> shown = new SecretComparison(current, parse(file, other)).findPlaintext();
-                keys.addAll(shown);
-                if (!shown.isEmpty()) releases.add(other.release().number());
-            });
+        reads.each(FileKeys.releases(file, 1, pointer.latest() + 1), Integer.MAX_VALUE, ReadLevel.STALE, each -> {
+            StoredRelease other = StoredRelease.decode(each);
+            Document content = parse(file, other);
+            List<String> shown = findShown.apply(content);
+            if (shown.isEmpty()) {
+                for (String replaced : listPlaintext(content, placeholders))
+                    RequestWarnings.add(
+                            WarningCode.NOT_CHECKED,
+                            "Earlier releases have a value in place of the placeholder of " + replaced
+                                    + ". If it is a secret, purge them with --key.");
+                return;
+            }
+            keys.addAll(shown);
+            releases.add(other.release().number());
+            if (searcher != null) copies.add(other, content, shown);
+        });
+        if (!key.isEmpty() && !Collections.disjoint(releases, pointer.served()))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Instances get " + key + " in plaintext (expected: replace, remove or encrypt its value first)");
+        List<String> open = findOpenChanges(file, text -> findShown.apply(parseLike(current, text)), keys);
+        return new ExposedReleases(
+                List.copyOf(keys),
+                releases,
+                open,
+                searcher == null ? null : ApiValues.emptyToNull(copies.find(searcher)));
+    }
+
+    /** Returns the current content, or the newest retained one of a deleted file. */
+    private Optional<Document> readLast(Coordinate file, Pointer pointer) {
+        KeyRange candidates = pointer.isDeleted()
+                ? FileKeys.releases(file, 1, pointer.latest() + 1)
+                : KeyRange.key(FileKeys.release(file, pointer.stable()));
+        return reads
+                .found(Operation.Range.of(candidates).withView(Operation.View.KEYS_ONLY), ReadLevel.STALE)
+                .keyValues()
+                .stream()
+                .reduce((earlier, later) -> later)
+                .flatMap(last -> reads.one(last.key(), ReadLevel.STALE))
+                .map(each -> parse(file, StoredRelease.decode(each)));
+    }
+
+    private static Set<String> listPlaceholders(Document content) {
+        return content.documents().stream()
+                .flatMap(part -> part.keys().entrySet().stream())
+                .filter(each -> SecretComparison.isPlaceholder(each.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> listPlaintext(Document content, Set<String> keys) {
+        return CopyFinder.streamPlaintext(content)
+                .map(Map.Entry::getKey)
+                .filter(keys::contains)
+                .toList();
+    }
+
+    private List<String> findOpenChanges(Coordinate file, Function<Bytes, List<String>> findShown, Set<String> keys) {
         List<String> open = new ArrayList<>();
         reads.each(Change.all(file.environment()), Integer.MAX_VALUE, ReadLevel.STALE, each -> {
             Change change = Change.decode(each.value());
@@ -56,13 +125,13 @@ final class ExposureScanner {
             for (int i = 0; i < change.edits().size(); i++) {
                 if (!change.file(file.environment(), change.edits().get(i)).equals(file)) continue;
                 List<String> shown = reads.one(Change.textKey(file.environment(), change.id(), i), ReadLevel.STALE)
-                        .map(text -> findPlaintext(current, text.value()))
+                        .map(text -> findShown.apply(text.value()))
                         .orElse(List.of());
                 keys.addAll(shown);
                 if (!shown.isEmpty()) open.add(change.id());
             }
         });
-        return new ExposedReleases(List.copyOf(keys), releases, open);
+        return open;
     }
 
     /** Returns the current content if it has a secret. */
@@ -76,13 +145,15 @@ final class ExposureScanner {
 
     /** Returns the secrets of the current content that the content of a change has in plaintext. */
     static List<String> findPlaintext(Document current, Bytes content) {
-        Document other;
+        return new SecretComparison(current, parseLike(current, content)).findPlaintext();
+    }
+
+    private static Document parseLike(Document current, Bytes content) {
         try {
-            other = Document.stored(current.file(), current.format(), content, NodeLimits.parsing());
+            return Document.stored(current.file(), current.format(), content, NodeLimits.parsing());
         } catch (InvalidDocumentException e) {
-            other = parseAsText(current.file(), content);
+            return parseAsText(current.file(), content);
         }
-        return new SecretComparison(current, other).findPlaintext();
     }
 
     private static Document parseAsText(String file, Bytes content) {

@@ -1,5 +1,6 @@
 package dev.attune.services.retention;
 
+import dev.attune.access.FilePermissions;
 import dev.attune.api.files.ExposedReleases;
 import dev.attune.api.files.PurgeResponse;
 import dev.attune.config.release.FileKeys;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the releases that exceed both the age and the count that an environment retains. A stable or canary release
@@ -54,9 +56,14 @@ public final class ReleaseRetention {
         return new ReleasePurge(reads, audit, rollouts).run(who, file, release, reason);
     }
 
-    /** Returns the releases of a file that have one of its current secrets in plaintext. */
-    public ExposedReleases findExposed(Coordinate file) {
-        return new ExposureScanner(reads).scan(file);
+    /**
+     * Returns the releases of a file that have a secret in plaintext.
+     *
+     * @param key the key of the secret; empty for all that the current release encrypts
+     * @param searcher the permissions with which to search other files for the values; null not to search
+     */
+    public ExposedReleases findExposed(Coordinate file, String key, @Nullable FilePermissions searcher) {
+        return new ExposureScanner(reads).scan(file, key, searcher);
     }
 
     /** Applies the retention settings of every environment. */

@@ -24,7 +24,7 @@ public final class OpenVotes {
     private OpenVotes() {}
 
     /** Returns one write for each such rollout. The result depends only on the data, so it is the same on every restored member. */
-    public static List<Operation> listAborts(Function<Operation.Range, List<KeyValue>> read) {
+    public static List<Operation> listAborts(Function<Operation.Range, List<KeyValue>> read, boolean pausesStages) {
         List<Operation> writes = new ArrayList<>();
         KeyRange left = RolloutKeys.all();
         while (true) {
@@ -33,7 +33,7 @@ public final class OpenVotes {
             KeyValue stored = next.get(0);
             RolloutKeys.Address address = RolloutKeys.parse(stored.key()).orElse(null);
             if (address instanceof RolloutKeys.Address.OfRecord)
-                stop(RolloutRecordCodec.decodeRecord(stored.value()))
+                stop(RolloutRecordCodec.decodeRecord(stored.value()), pausesStages)
                         .ifPresent(record ->
                                 writes.add(Operation.Put.of(stored.key(), RolloutRecordCodec.encode(record))));
             // A rollout can have thousands of targets, which are skipped at once.
@@ -45,7 +45,9 @@ public final class OpenVotes {
         }
     }
 
-    private static Optional<RolloutRecord> stop(RolloutRecord record) {
+    private static Optional<RolloutRecord> stop(RolloutRecord record, boolean pausesStages) {
+        if (pausesStages && record.phase() == Phase.STAGE && !record.paused())
+            return Optional.of(record.withPaused(true, "the cluster was restored from a backup during this stage"));
         if (record.plan().strategy() instanceof Strategy.Immediate
                 || record.plan().isPublished()) return Optional.empty();
         return switch (record.phase()) {

@@ -30,6 +30,7 @@ import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.PinnedValues;
 import dev.attune.services.files.StoredPointers;
+import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -177,7 +178,10 @@ final class FilePreparer {
         Stored stored = read(source.file(desired.path()));
         if (desired.base() != null && desired.base() != stored.base())
             throw new AttuneException(ErrorCode.CONFLICT, stored.file + " was modified after the plan was made.");
-        return compare(desired, stored);
+        PreparedFile prepared = compare(desired, stored);
+        if (prepared.state() == DriftState.SAME && desired.origin() != null)
+            stored.current.ifPresent(release -> StaleReferences.check(reads, level, stored.file, release));
+        return prepared;
     }
 
     private Stored read(Coordinate file) {

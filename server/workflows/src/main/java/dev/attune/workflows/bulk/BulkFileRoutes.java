@@ -56,6 +56,8 @@ public final class BulkFileRoutes implements Routes {
         table.add(FileRequests.onFile(Route.get(
                         FileRequests.FILE + "/exposed", Permission.READ, "listExposedReleases", this::findExposed))
                 .needs(Verb.READ)
+                .query("key", "the key to look for instead of the current secrets")
+                .query("copies", "true: also search other files for the values")
                 .returns(200, ExposedReleases.class)
                 .summary("Lists the releases that have a current secret of the file in plaintext."));
         table.add(Route.post("/api/v1/envs/{env}/retention", Permission.ADMIN, "runRetention", this::retain)
@@ -70,7 +72,13 @@ public final class BulkFileRoutes implements Routes {
     }
 
     private Reply findExposed(Request request) {
-        return Reply.json(200, service.findExposed(request.principal(), FileRequests.coordinate(request)));
+        return Reply.json(
+                200,
+                service.findExposed(
+                        request.principal(),
+                        FileRequests.coordinate(request),
+                        request.query("key").orElse(""),
+                        request.queryFlag("copies")));
     }
 
     private Reply purge(Request request) {

@@ -55,9 +55,9 @@ public final class BulkFileService {
         return retention.purge(caller.name(), file, release, reason);
     }
 
-    /** Returns the releases of a file that have one of its current secrets in plaintext. */
-    public ExposedReleases findExposed(Principal caller, Coordinate file) {
+    /** Returns the releases of a file that have a secret in plaintext: this key, or for an empty key a current secret. */
+    public ExposedReleases findExposed(Principal caller, Coordinate file, String key, boolean withCopies) {
         caller.require(file, Verb.READ);
-        return retention.findExposed(file);
+        return retention.findExposed(file, key, withCopies ? caller.rights() : null);
     }
 }

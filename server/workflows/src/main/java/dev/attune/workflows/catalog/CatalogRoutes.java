@@ -5,6 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.catalog.CatalogInfo;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
+import dev.attune.api.catalog.ErasureSummary;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -19,8 +20,10 @@ public final class CatalogRoutes implements Routes {
     private static final String SETTINGS = "/api/v1/catalog/settings";
 
     private final CatalogService service;
+    private final ErasureService erasure;
 
-    public CatalogRoutes(CatalogService service) {
+    public CatalogRoutes(CatalogService service, ErasureService erasure) {
+        this.erasure = erasure;
         this.service = service;
     }
 
@@ -80,6 +83,22 @@ public final class CatalogRoutes implements Routes {
                 .needs(Verb.ADMIN)
                 .returns(204)
                 .summary("Deletes an " + noun + " that has no current files. Its releases and settings are retained."));
+        table.add(Route.get(
+                        path + "/erasure",
+                        Permission.ADMIN,
+                        "preview" + kind + "Erasure",
+                        request -> ok(
+                                erasure.preview(request.principal(), environment(request), application.apply(request))))
+                .returns(200, ErasureSummary.class)
+                .summary("Returns what erasing a deleted " + noun + " would remove and leave."));
+        table.add(Route.post(
+                        path + "/erasure",
+                        Permission.ADMIN,
+                        "erase" + kind,
+                        request -> ok(
+                                erasure.erase(request.principal(), environment(request), application.apply(request))))
+                .returns(200, ErasureSummary.class)
+                .summary("Permanently removes the releases, changes and rules of a deleted " + noun + "."));
     }
 
     private static Reply ok(Object response) {

@@ -7,10 +7,12 @@ import dev.attune.api.catalog.CatalogInfo;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.FileKeys;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
@@ -20,6 +22,8 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.ReusedNames;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,6 +64,7 @@ public final class CatalogService {
             throw FileRequests.invalid("strict: given for an application (expected: only for an environment)");
         Bytes key = CatalogEntry.key(environment, application);
         if (!application.isEmpty()) catalog.require(environment, "", NOW);
+        new Transactions(store).run(view -> new ReusedNames(view, audit.millis()).check(environment, application));
         Optional<KeyValue> stored = store.one(key, NOW);
         CatalogEntry old = CatalogEntry.decode(stored.orElse(null));
         CatalogEntry entry = FileRequests.checked(() -> new CatalogEntry(
@@ -83,7 +88,7 @@ public final class CatalogService {
     /** Deletes a name, and with an environment its applications. Releases and settings stay. Fails with {@code FAILED_PRECONDITION} while it has files. */
     public void delete(Principal caller, String environment, String application) {
         caller.require(List.of(Verb.ADMIN), environment, application, "");
-        requireExists(environment, application);
+        if (!wasUsedAgain(environment, application)) requireExists(environment, application);
         int count = catalog.countFiles(environment, application, NOW, file -> true);
         if (count > 0)
             throw new AttuneException(
@@ -122,6 +127,19 @@ public final class CatalogService {
                 audit.record(caller.name(), kind(application) + ".delete", name(environment, application), ""));
     }
 
+    /** A name that a write brought back keeps its mark, so it is hidden again as soon as its last file is deleted. */
+    private boolean wasUsedAgain(String environment, String application) {
+        KeyRange range = application.isEmpty()
+                ? FileKeys.ofEnvironment(environment)
+                : FileKeys.ofApplication(environment, application);
+        return store.one(CatalogEntry.key(environment, application), NOW)
+                .filter(entry -> CatalogEntry.decode(entry).deleted()
+                        && store.findLastChanges(List.of(range), store.readRevision(ReadLevel.STALE))
+                                        .get(0)
+                                > entry.modRevision())
+                .isPresent();
+    }
+
     private void requireExists(String environment, String application) {
         boolean exists = catalog.exists(environment, application, NOW);
         if (!exists)
@@ -138,11 +156,11 @@ public final class CatalogService {
             throw new AttuneException(ErrorCode.CONFLICT, "The description was modified concurrently. Try again.");
     }
 
-    private static String kind(String application) {
+    static String kind(String application) {
         return application.isEmpty() ? "environment" : "application";
     }
 
-    private static String name(String environment, String application) {
+    static String name(String environment, String application) {
         return application.isEmpty() ? environment : environment + "/" + application;
     }
 }

@@ -45,6 +45,8 @@ final class CatalogTest extends SharedNodeFixture {
         ok("rollback doomed/orders/a.yaml 1");
         assertThat(ok("list")).contains("doomed");
         assertThat(ok("list doomed")).contains("orders").doesNotContain("billing");
+        ok("environment delete doomed --with-files");
+        exits(3, "environment delete doomed");
     }
 
     @Test
@@ -127,6 +129,30 @@ final class CatalogTest extends SharedNodeFixture {
         } finally {
             ok("cluster level " + CompatibilityLevel.NEWEST.number());
         }
+    }
+
+    @Test
+    void exportAppliedToAnApplication_restoresOnlyThatApplication() {
+        put("saved/cart/east/a.yaml", "a: before\n");
+        put("saved/pay/a.yaml", "a: before\n");
+        ok("environment export saved saved.zip");
+        put("saved/cart/east/a.yaml", "a: after\n");
+        put("saved/pay/a.yaml", "a: after\n");
+        ok("cluster level 5");
+        try {
+            assertThat(ok("apply saved/cart saved.zip --dry-run"))
+                    .contains("is an export", "cart/default/pay/default/a.yaml");
+        } finally {
+            ok("cluster level " + CompatibilityLevel.NEWEST.number());
+        }
+
+        ok("apply saved/cart saved.zip");
+
+        assertThat(ok("get saved/cart/east/a.yaml")).contains("before");
+        assertThat(ok("get saved/pay/a.yaml")).contains("after");
+        assertThat(exits(2, "apply saved/basket saved.zip")).contains("--rename");
+        ok("apply saved/basket saved.zip --rename cart=basket");
+        assertThat(ok("get saved/basket/east/a.yaml")).contains("before");
     }
 
     @Test

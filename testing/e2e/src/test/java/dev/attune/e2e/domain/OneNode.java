@@ -3,16 +3,23 @@ package dev.attune.e2e.domain;
 import dev.attune.consensus.MemberId;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.http.HttpOptions;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.SystemKeys;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.tuning.signal.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -75,5 +82,19 @@ final class OneNode implements AutoCloseable {
     @Override
     public void close() {
         node.close();
+    }
+
+    /** Returns every stored key with its value, as text. */
+    Map<String, String> dump() {
+        Map<String, String> all = new TreeMap<>();
+        new KeyspaceClient(node.core().keyspace())
+                .range(KeyRange.prefix(SystemKeys.of("")), ReadLevel.LINEARIZABLE)
+                .forEach(each ->
+                        all.put(each.key().toUtf8().substring(1), each.value().toUtf8()));
+        return all;
+    }
+
+    Keyspace keyspace() {
+        return node.core().keyspace();
     }
 }

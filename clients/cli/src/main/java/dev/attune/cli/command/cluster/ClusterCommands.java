@@ -379,6 +379,12 @@ public final class ClusterCommands {
                 description = "Consensus engine of the new cluster: raft or paxos (default: raft).")
         String consensus = "raft";
 
+        @Option(
+                names = "--restore-hold",
+                description =
+                        "Send no notifications and release no scheduled changes until attune cluster accept-restore.")
+        boolean hold;
+
         @Override
         public Integer call() {
             ToolProvider tool = serverTool("attune-restore");
@@ -391,6 +397,7 @@ public final class ClusterCommands {
                     "--consensus",
                     consensus));
             if (!peers.isEmpty()) arguments.addAll(List.of("--peers", peers));
+            if (hold) arguments.add("--restore-hold");
             return tool.run(context.terminal().out(), context.terminal().err(), arguments.toArray(String[]::new));
         }
     }

@@ -35,6 +35,13 @@ public final class PurgeCommand extends BaseCommand {
     boolean exposed;
 
     @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description =
+                    "Delete every release that has a plaintext value for this key, such as a password that you removed.")
+    String key = "";
+
+    @Option(
             names = {"-m", "--message"},
             paramLabel = "TEXT",
             description = "The reason, shown in the audit log.")
@@ -43,13 +50,19 @@ public final class PurgeCommand extends BaseCommand {
     @Override
     public Integer call() {
         Coordinate file = argument.file();
-        if (exposed && release == null) {
-            ExposedReleases found = ExposedReleaseOffer.find(context, file);
+        boolean searches = exposed || !key.isEmpty();
+        if (searches && release == null) {
+            ExposedReleases found = ExposedReleaseOffer.findWithCopies(context, file, key);
+            if (found.keys().isEmpty() && !context.json())
+                context.terminal()
+                        .say("Only encrypted keys count as secrets. To purge the values of another key, use --key.");
             String result = ExposedReleaseOffer.purge(context, file, found, message);
             context.answer(CliJson.tree(found), () -> result);
             return 0;
         }
-        if (exposed || release == null) throw new IllegalArgumentException("give either RELEASE or --exposed");
+        if (searches || release == null)
+            throw new IllegalArgumentException("give either RELEASE or --exposed or --key");
+        ExposedReleaseOffer.warnOfCopies(context, file, release);
         ApiPath path = ApiPath.file(file).resolve("releases", release).query("message", message);
         context.answer(
                 context.client().call(ApiRequest.of("DELETE", path), PurgeResponse.class),

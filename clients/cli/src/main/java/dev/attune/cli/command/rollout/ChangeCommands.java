@@ -293,7 +293,8 @@ public final class ChangeCommands {
                     out.append("instances: "
                             + ForecastText.describe(DryRunVotes.request(client, vote), context.warnings()) + "\n");
                 }
-                for (var each : change.edits()) out.append(difference(client, each));
+                boolean finished = Set.of("RELEASED", "REJECTED").contains(change.state());
+                for (var each : change.edits()) out.append(difference(client, each, finished));
                 for (var each : orEmpty(details.comments()))
                     out.append("\ncomment by " + each.author() + ", " + TimeFormatter.show(each.created()) + "\n")
                             .append(each.text()
@@ -304,14 +305,20 @@ public final class ChangeCommands {
             return 0;
         }
 
-        private String difference(ApiClient client, ChangeInfo.Edit edit) {
+        private String difference(ApiClient client, ChangeInfo.Edit edit, boolean finished) {
             Coordinate file = new Coordinate(environment, edit.application(), edit.cluster(), edit.file());
             long base = edit.base();
-            String old = base == 0
-                    ? ""
-                    : TextFile.shown(
-                            Bytes.wrap(new FileApi(client).content(file, base).bytes()));
             String name = FileAddress.show(file);
+            String old;
+            try {
+                old = base == 0
+                        ? ""
+                        : TextFile.shown(Bytes.wrap(
+                                new FileApi(client).content(file, base).bytes()));
+            } catch (AttuneException e) {
+                if (e.code() != ErrorCode.NOT_FOUND || !finished) throw e;
+                return name + ": no diff, because release " + base + " was pruned, purged or erased\n";
+            }
             return orEmpty(edit.settings()).stream()
                             .map(line -> (edit.canary() == null ? "setting of " : "") + name + ": " + SafeText.of(line)
                                     + "\n")

@@ -1,5 +1,6 @@
 package dev.attune.cli.command.support;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.files.ExposedReleases;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiPath;
@@ -34,7 +35,7 @@ public final class ExposedReleaseOffer {
         if (exposed.openChanges().isEmpty()
                 && context.terminal().interactive()
                 && context.terminal().confirm("Purge these releases permanently?"))
-            context.terminal().say(purge(context, file, exposed, ""));
+            context.terminal().say(purge(context, file, findWithCopies(context, file, ""), ""));
         else context.terminal().say("To delete them, run: attune file purge " + FileAddress.show(file) + " --exposed");
     }
 
@@ -44,8 +45,62 @@ public final class ExposedReleaseOffer {
                 + exposed.openChanges().get(0);
     }
 
-    /** Returns the releases and change requests that show a secret of the file. */
-    public static ExposedReleases find(CommandContext context, Coordinate file) {
+    /** Returns what shows a key in plaintext, or for an empty key a current secret. It also searches other files, which a purge makes impossible. */
+    public static ExposedReleases findWithCopies(CommandContext context, Coordinate file, String key) {
+        ExposedReleases found;
+        try {
+            found = context.client()
+                    .get(
+                            ApiPath.file(file)
+                                    .resolve("exposed")
+                                    .queryUnlessEmpty("key", key)
+                                    .flag("copies", true),
+                            ExposedReleases.class)
+                    .body();
+        } catch (AttuneException e) {
+            if (!key.isEmpty()) throw e;
+            // A node of an earlier version refuses the search.
+            found = find(context, file);
+            warnOfFailedSearch(context, e);
+        }
+
+        if (!key.isEmpty() && found.keys().isEmpty())
+            throw new AttuneException(
+                    ErrorCode.NOT_FOUND,
+                    "No release of " + FileAddress.show(file) + " was found with " + key + " in plaintext.");
+        return found;
+    }
+
+    /** Names the other files that have a secret which this release shows. */
+    public static void warnOfCopies(CommandContext context, Coordinate file, long release) {
+        try {
+            if (find(context, file).releases().contains(release))
+                warnOfCopies(context, findWithCopies(context, file, ""));
+            else if (!context.json())
+                context.terminal().say("Other files are searched for copies only with --exposed or --key.");
+        } catch (AttuneException e) {
+            // The purge itself needs neither this route nor the permission to read.
+            if (e.code() != ErrorCode.NOT_FOUND) warnOfFailedSearch(context, e);
+        }
+    }
+
+    private static void warnOfFailedSearch(CommandContext context, AttuneException failure) {
+        context.warnings()
+                .add(WarningCode.NOT_CHECKED.with("Other files were not searched for copies: " + failure.getMessage()));
+    }
+
+    private static void warnOfCopies(CommandContext context, ExposedReleases exposed) {
+        for (ExposedReleases.Copy each : ApiValues.orEmpty(exposed.copies())) {
+            String first =
+                    each.reference() ? "Release it again, then purge them." : "Replace it there, then purge them.";
+            context.warnings()
+                    .add(WarningCode.SECRET_IN_PLAINTEXT.with("releases " + each.releases() + " of " + each.file()
+                            + " have the value too" + (each.reference() ? ", through a reference. " : ". ")
+                            + (each.current() ? first : "Purge them.")));
+        }
+    }
+
+    private static ExposedReleases find(CommandContext context, Coordinate file) {
         return context.client()
                 .get(ApiPath.file(file).resolve("exposed"), ExposedReleases.class)
                 .body();
@@ -57,6 +112,7 @@ public final class ExposedReleaseOffer {
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, describeOpenChanges(file, exposed));
         if (exposed.releases().isEmpty())
             return "no release of " + FileAddress.show(file) + " shows one of its secrets";
+        warnOfCopies(context, exposed);
         for (long release : exposed.releases())
             context.client()
                     .call(ApiRequest.of(

@@ -59,6 +59,11 @@ public final class CatalogCommands {
                 new Rename(isApplication),
                 "Move the files and settings of an " + kind + " to a new name.");
         add(group, "delete", new Delete(isApplication), "Delete an " + kind + ". Its history is retained.");
+        add(
+                group,
+                "erase",
+                new EraseCommand(isApplication),
+                "Permanently remove the history, secrets and rules of a deleted " + kind + ".");
         return group;
     }
 

@@ -64,7 +64,15 @@ record FolderSource(
         if (options.form != SourceSystem.ATTUNE)
             throw new IllegalArgumentException(
                     "--from needs a whole environment as the target (expected: " + environment + ")");
-        return SourceSystem.readApplication(chosen, SourceFiles.read(path), Names.require("application", application));
+        SourceFiles files = SourceFiles.read(path);
+        String name = Names.require("application", application);
+        if (!SourceSystem.isExport(chosen, files)) return SourceSystem.readApplication(chosen, files, name);
+        if (context.enables(CompatibilityLevel.Behavior.EXPORTS_RECOGNIZED))
+            return SourceSystem.readUnambiguous(chosen, files).selectApplication(name);
+        return SourceSystem.readApplication(chosen, files, name)
+                .withWarning(WarningCode.EXPORT_AS_FOLDER.with(path.getFileName()
+                        + " is an export, but below compatibility level 6 its paths become file names in " + name
+                        + ". To restore it, apply it to " + environment + "."));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.attune.services.secrets.Secrets;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,5 +89,15 @@ public record Channel(
 
     private static Coordinate owner(String environment) {
         return new Coordinate(environment, "notifications", Coordinate.DEFAULT_CLUSTER, "channels");
+    }
+
+    /** Returns the channel without one of its applications; empty if that was the last, because an empty list selects all. */
+    public Optional<Channel> withoutApplication(String removed) {
+        List<String> rest =
+                applications.stream().filter(each -> !each.equals(removed)).toList();
+        return rest.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Channel(
+                        environment, name, type, destination, encryptedUrl, encryptedKey, events, rest, consoleUrl));
     }
 }

@@ -3,6 +3,7 @@ package dev.attune.services.notify.delivery;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.services.cluster.RestoreHold;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -29,6 +30,7 @@ public final class NotificationLoop {
     private final DeliveryDispatcher dispatcher;
     private final AtomicBoolean running = new AtomicBoolean();
     private final AtomicBoolean failing = new AtomicBoolean();
+    private volatile boolean held = true;
 
     /**
      * The parts of the node that the loop uses.
@@ -66,7 +68,9 @@ public final class NotificationLoop {
         }
         Optional<KeyValue> cursor = keys.one(NotificationKeys.CURSOR, ReadLevel.STALE);
         if (cursor.isEmpty()) return;
-        dispatcher.dispatch();
+        // A hold starts only with a restore, so its end is final.
+        if (held) held = RestoreHold.isActive(keys);
+        if (!held) dispatcher.dispatch();
         collector.collect(cursor.get());
     }
 }

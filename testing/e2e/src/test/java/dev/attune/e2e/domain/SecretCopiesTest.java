@@ -1,0 +1,103 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.e2e.cluster.InProcessCli;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The places in which a password stays after it was changed or purged. */
+final class SecretCopiesTest extends SharedNodeFixture {
+    private static final String REFERENCE = "pw=${db/db.properties#password}\n";
+
+    @Test
+    void apply_warnsOfAStaleReferenceUntilItIsReleasedAgain() throws Exception {
+        share("stale", "{secret}first");
+        write("cart/a.properties", REFERENCE);
+        ok("apply stale/cart cart");
+        ok("set stale/db/db.properties other 1");
+        assertThat(ok("apply stale/cart cart")).doesNotContain("warning");
+
+        ok("set stale/db/db.properties password second");
+
+        assertThat(ok("apply stale/cart cart --check")).contains("keeps an old value of db/db.properties#password");
+        assertThat(ok("apply stale/cart cart --dry-run -o json")).contains("reference-stale");
+        ok("put stale/cart/a.properties -f cart/a.properties");
+        assertThat(ok("apply stale/cart cart")).doesNotContain("warning");
+        assertThat(ok("application effective stale/cart --reveal")).contains("second");
+        ok("unset stale/db/db.properties password");
+        assertThat(ok("apply stale/cart cart")).contains("keeps an old value");
+    }
+
+    @Test
+    void everyRotation_namesEveryStaleFile() {
+        share("many", "{secret}first");
+        List<String> files = IntStream.range(0, 20)
+                .mapToObj(i -> "many/app" + i + "/default/a.properties")
+                .toList();
+        files.forEach(each -> put(each, REFERENCE));
+
+        assertThat(ok("set many/db/db.properties password second")).contains(files);
+        put(files.get(0), REFERENCE);
+        assertThat(ok("set many/db/db.properties password third")).contains(files);
+    }
+
+    @Test
+    void purge_namesCopiesAndReferencesThatTheCallerMayRead() throws Exception {
+        share("leak", "hunter2");
+        put("leak/cart/a.properties", REFERENCE);
+        put("leak/db/east/db.properties", "password=another\n");
+        ok("promote leak/db copy");
+        put("copy/pay/a.properties", REFERENCE);
+        ok("set leak/db/db.properties password --secret");
+        ok("token create team --grant leak/db/*:read --to team");
+        var team = new InProcessCli(
+                directory,
+                node.cli().endpoints(),
+                Files.readString(directory.resolve("team")).strip());
+        assertThat(team.refused("", "purge", "leak/db/db.properties", "--exposed"))
+                .contains("were not searched")
+                .doesNotContain("cart", "copy/");
+
+        assertThat(ok("purge leak/db/db.properties --exposed"))
+                .contains(
+                        "purged releases [1]",
+                        "[1] of leak/cart/default/a.properties have the value too, through a reference",
+                        "[1] of copy/db/default/db.properties",
+                        "[1] of copy/pay/default/a.properties")
+                .doesNotContain("east", "hunter2");
+
+        ok("set copy/db/db.properties password --secret");
+        assertThat(ok("purge copy/db/db.properties 1")).contains("copy/pay");
+        for (String file : List.of("leak/cart/a.properties", "copy/pay/a.properties")) {
+            put(file, REFERENCE);
+            ok("purge " + file + " 1");
+        }
+        assertThat(node.dump().values()).noneMatch(each -> each.contains("hunter2"));
+    }
+
+    @Test
+    void purgeOfAKey_findsReplacedValuesAndDeletedFiles() {
+        put("named/mail/a.properties", "password=swordfish\n");
+        assertThat(exits(1, "purge named/mail/a.properties --key password")).contains("Instances get password");
+        put("named/mail/a.properties", "password=${SMTP_PASSWORD}\n");
+        assertThat(ok("purge named/mail/a.properties --exposed")).contains("placeholder of password");
+        exits(3, "purge named/mail/a.properties --key pasword");
+        assertThat(ok("purge named/mail/a.properties --key password")).contains("purged releases [1]");
+
+        put("named/mail/b.properties", "password=swordfish\n");
+        ok("set named/mail/b.properties password --secret");
+        put("named/mail/c.properties", "url=smtp://ann:swordfish@mail\n");
+        ok("application delete named/mail --with-files");
+        assertThat(ok("purge named/mail/b.properties --exposed")).contains("purged releases [1]", "c.properties");
+        ok("purge named/mail/c.properties --key url");
+        assertThat(node.dump().values()).noneMatch(each -> each.contains("swordfish"));
+    }
+
+    private void share(String environment, String password) {
+        put(environment + "/db/db.properties", "password=" + password + "\n");
+        ok("file settings " + environment + "/db/db.properties --public true");
+    }
+}

@@ -10,6 +10,33 @@ export interface components {
             keys?: components["schemas"]["KeyGrantRequest"][];
             groups?: string[];
         };
+        AccessReview: {
+            holders: components["schemas"]["AccessReviewHolder"][];
+            /** @description What the review cannot know, as sentences. */
+            limits: string[];
+        };
+        AccessReviewHolder: {
+            /** @description user, login, token, group, external-group or trust-rule. */
+            kind: string;
+            name: string;
+            /** @description A token's id, ldap or oidc, or the subject and claims of a trust rule's workloads; otherwise empty. */
+            detail: string;
+            /** @description The verbs on the file itself. */
+            verbs: string[];
+            /** @description read and read-secret, if the holder has them only through other files. */
+            indirectVerbs: string[];
+            /** @description Those other files, which import the file or refer to its keys. */
+            through: string[];
+            sources: components["schemas"]["AccessReviewSource"][];
+            /** @description Present for a token. */
+            activity?: components["schemas"]["TokenActivity"];
+        };
+        AccessReviewSource: {
+            role?: string;
+            /** @description The group that has the grant. */
+            group?: string;
+            grant?: string;
+        };
         AddMemberRequest: {
             /** @description Required. */
             id?: string;
@@ -496,6 +523,10 @@ export interface components {
             groups?: string[];
             /** @description For the token of a login: local, ldap or oidc. */
             login?: string;
+            /** @description For a delegated token: who created it. */
+            issuer?: string;
+            /** @description Present in the list of tokens, except for logins. */
+            activity?: components["schemas"]["TokenActivity"];
         };
         DecisionActionResponse: {
             policy: string;
@@ -2768,6 +2799,12 @@ export interface components {
             /** @description True for an emergency release; otherwise absent. */
             emergency?: boolean;
         };
+        TokenActivity: {
+            /** @description The day of the last recorded use, in UTC. */
+            lastUsed?: string;
+            /** @description Without a recorded use: the day on which the token was created or recording began. */
+            unusedSince?: string;
+        };
         TokenInfo: {
             id: string;
             name: string;
@@ -2779,6 +2816,10 @@ export interface components {
             groups?: string[];
             /** @description For the token of a login: local, ldap or oidc. */
             login?: string;
+            /** @description For a delegated token: who created it. */
+            issuer?: string;
+            /** @description Present in the list of tokens, except for logins. */
+            activity?: components["schemas"]["TokenActivity"];
         };
         TokenList: {
             tokens: components["schemas"]["TokenInfo"][];
@@ -3029,6 +3070,9 @@ export interface components {
     pathItems: never;
 }
 export type AccessRequest = components['schemas']['AccessRequest'];
+export type AccessReview = components['schemas']['AccessReview'];
+export type AccessReviewHolder = components['schemas']['AccessReviewHolder'];
+export type AccessReviewSource = components['schemas']['AccessReviewSource'];
 export type AddMemberRequest = components['schemas']['AddMemberRequest'];
 export type AlertList = components['schemas']['AlertList'];
 export type AlertListEntry = components['schemas']['AlertListEntry'];
@@ -3317,6 +3361,7 @@ export type StartRolloutRequestStage = components['schemas']['StartRolloutReques
 export type StartRolloutRequestTolerance = components['schemas']['StartRolloutRequestTolerance'];
 export type TimelinePage = components['schemas']['TimelinePage'];
 export type TimelinePageEntry = components['schemas']['TimelinePageEntry'];
+export type TokenActivity = components['schemas']['TokenActivity'];
 export type TokenInfo = components['schemas']['TokenInfo'];
 export type TokenList = components['schemas']['TokenList'];
 export type TokenRequest = components['schemas']['TokenRequest'];

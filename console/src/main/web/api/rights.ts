@@ -13,6 +13,7 @@ export const VERBS = [
   "admin",
   "emergency",
   "observe",
+  "issue-token",
 ] as const;
 
 export type Verb = (typeof VERBS)[number];
@@ -53,7 +54,8 @@ export function checkAdministrator(): string | undefined {
 
 function allows(grant: Grant, verb: Verb, scope: Partial<Coordinate>): boolean {
   return (
-    (grant.verbs.includes(verb) || (verb !== "emergency" && grant.verbs.includes("admin"))) &&
+    (grant.verbs.includes(verb) ||
+      (!["emergency", "observe", "issue-token"].includes(verb) && grant.verbs.includes("admin"))) &&
     matches(grant.environment, scope.environment) &&
     matches(grant.application, scope.application) &&
     (matches(grant.file, scope.file) || matchesByOverlay(grant.file, scope))

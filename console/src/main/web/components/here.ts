@@ -96,6 +96,8 @@ export const at = {
   search: (q: string) => withQuery(path`search`, { q }),
   cluster: path`cluster`,
   access: path`admin`,
+  accessReview: ({ environment, application, cluster, file }: Coordinate) =>
+    withQuery(path`admin`, { tab: "review", file: `${environment}/${application}/${file}`, cluster }),
   audit: path`audit`,
   start: path`start`,
   section: (

@@ -1,9 +1,10 @@
-import { checkAdministrator, currentUser } from "../../api/rights";
+import { checkAdministrator, checkPermission, currentUser } from "../../api/rights";
 import { Card } from "../../ui/card";
 import { Tabs } from "../../components/tabs";
 import { Page } from "../../ui/page";
 import { Notice } from "../../ui/status";
 import { t } from "../../i18n/words";
+import { AccessReview } from "./access-review";
 import { GrantList } from "./grants";
 import { Groups } from "./groups";
 import { Tokens } from "./tokens";
@@ -15,7 +16,7 @@ export function AccessPage({ query }: { query: URLSearchParams }) {
   if (forbidden)
     return (
       <Page title={t.access}>
-        <Notice tone="idle">{forbidden}</Notice>
+        {checkPermission({}, "issue-token") ? <Notice tone="idle">{forbidden}</Notice> : <Tokens delegated />}
         <Card padded title={t.yourPermissions}>
           <GrantList grants={currentUser.value?.grants} />
         </Card>
@@ -29,9 +30,18 @@ export function AccessPage({ query }: { query: URLSearchParams }) {
           { id: "users", name: t.users },
           { id: "tokens", name: t.tokens },
           { id: "groups", name: t.groups },
+          { id: "review", name: t.accessReview },
         ]}
       />
-      {tab === "groups" ? <Groups /> : tab === "tokens" ? <Tokens /> : <Users />}
+      {tab === "review" ? (
+        <AccessReview query={query} />
+      ) : tab === "groups" ? (
+        <Groups />
+      ) : tab === "tokens" ? (
+        <Tokens />
+      ) : (
+        <Users />
+      )}
     </Page>
   );
 }

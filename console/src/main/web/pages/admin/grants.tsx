@@ -1,4 +1,4 @@
-import { VERBS, type Grant } from "../../api/rights";
+import { VERBS, type Grant, type Verb } from "../../api/rights";
 import { Checkbox, ListEditor, RowInput, toggleItem } from "../../ui/fields";
 import { t, translate } from "../../i18n/words";
 
@@ -30,7 +30,13 @@ export function GrantList({ grants = [], keys = [] }: Permissions) {
   );
 }
 
-export function GrantFields({ grants, onChange }: { grants: Grant[]; onChange: (grants: Grant[]) => void }) {
+interface GrantFieldsProps {
+  grants: Grant[];
+  verbs?: readonly Verb[];
+  onChange: (grants: Grant[]) => void;
+}
+
+export function GrantFields({ grants, verbs = VERBS, onChange }: GrantFieldsProps) {
   return (
     <ListEditor label={t.grantsLabel} addLabel={t.addGrant} items={grants} blank={BLANK_GRANT} onChange={onChange}>
       {(grant, set) => (
@@ -51,7 +57,7 @@ export function GrantFields({ grants, onChange }: { grants: Grant[]; onChange: (
             <RowInput label={t.file} value={grant.file} onValue={(value) => set({ file: value.trim() })} />
           </div>
           <div class="row">
-            {VERBS.map((verb) => (
+            {verbs.map((verb) => (
               <Checkbox
                 checked={grant.verbs.includes(verb)}
                 onChange={() => set({ verbs: toggleItem(grant.verbs, verb) })}

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { api } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
+import { checkPermission, currentUser, type Grant } from "../../api/rights";
 import type { Token } from "../../api/types";
 import { Button } from "../../ui/button";
 import { Card, Snippet } from "../../ui/card";
@@ -19,11 +20,21 @@ import {
   toAccessRequest,
   type Access,
 } from "./access-fields";
-import { BLANK_GRANT } from "./grants";
+import { BLANK_GRANT, GrantFields } from "./grants";
 
 const DAY_SECONDS = 86_400;
 
-export function Tokens() {
+/** The day of a token's last use. Logins have none. */
+export function LastUse({ activity }: Pick<Token, "activity">) {
+  return (
+    <>
+      {activity && (activity.lastUsed ?? (activity.unusedSince ? t.unusedSince(activity.unusedSince) : t.useUnknown))}
+    </>
+  );
+}
+
+/** All tokens, or with `delegated` those that a team manages. */
+export function Tokens({ delegated }: { delegated?: boolean }) {
   const [filter, setFilter] = useState("");
   const revoke = ({ id, name }: Token) =>
     confirmAction({ action: t.revoke, effect: t.revokeEffect(name), run: () => mutate("DELETE", api`tokens/${id}`) });
@@ -31,8 +42,16 @@ export function Tokens() {
     openDialog(<AccessDialog holder="token" path={api`tokens/${token.id}`} initial={token} />);
   return (
     <Card
+      title={delegated && t.tokens}
       extra={<Filter label={t.filter} value={filter} onChange={setFilter} />}
-      actions={<Button icon="add" kind="primary" label={t.createToken} onClick={() => openDialog(<TokenDialog />)} />}
+      actions={
+        <Button
+          icon="add"
+          kind="primary"
+          label={t.createToken}
+          onClick={() => openDialog(delegated ? <DelegatedTokenDialog /> : <TokenDialog />)}
+        />
+      }
     >
       <Shown of={useLive<{ tokens: Token[] }>(api`tokens`, {}, 15)}>
         {({ tokens }) => (
@@ -40,18 +59,20 @@ export function Tokens() {
             dense
             rows={tokens.filter(({ name }) => matchesFilter(filter, name)).sort((a, b) => a.name.localeCompare(b.name))}
             rowKey={({ id }) => id}
-            empty={t.noHits(filter)}
+            empty={filter ? t.noHits(filter) : t.noDelegatedTokens}
             columns={[
               {
                 title: t.name,
-                cell: ({ name, login }) => (
+                cell: ({ name, login, issuer }) => (
                   <>
                     <strong>{name}</strong> {login && <small>{translate(t.loginSources, login)}</small>}
+                    {issuer && <small>{t.issuedBy(issuer)}</small>}
                   </>
                 ),
               },
               { title: t.role, cell: ({ role }) => translate(t.tokenRoles, role) },
               { title: t.permissions, cell: (token) => <AccessSummary {...token} /> },
+              { title: t.lastUsed, labeled: true, kind: "soft", cell: (token) => <LastUse {...token} /> },
               {
                 title: t.expires,
                 labeled: true,
@@ -62,7 +83,7 @@ export function Tokens() {
                 kind: "actions",
                 cell: (token) => (
                   <>
-                    {!token.login && <Button label={t.edit} onClick={() => edit(token)} />}
+                    {!token.login && !delegated && <Button label={t.edit} onClick={() => edit(token)} />}
                     <Button kind="danger" label={t.revoke} onClick={() => revoke(token)} />
                   </>
                 ),
@@ -93,6 +114,36 @@ function TokenDialog() {
         <Field name="days" type="number" min={1} label={t.expiresInDays} help={t.expiryHelp} />
       </div>
       <GroupAndGrantFields holder="token" access={access} onChange={setAccess} />
+    </FormDialog>
+  );
+}
+
+/** Proposes what an instance needs, as far as the user may pass it on. */
+function proposeGrant(): Grant {
+  const own = currentUser.value?.grants?.find(({ verbs }) => verbs.includes("issue-token")) ?? BLANK_GRANT;
+  const more = (["read-secret", "report"] as const).filter((verb) => !checkPermission(own, verb));
+  return { ...own, application: own.application.includes("*") ? "" : own.application, verbs: ["read", ...more] };
+}
+
+function DelegatedTokenDialog() {
+  const [grants, setGrants] = useState([proposeGrant()]);
+  const prefix = `${grants[0]?.application ?? ""}/`;
+  const create = async (values: FormValues) => {
+    const body = {
+      name: prefix + values.text("label"),
+      role: "scoped",
+      validSeconds: values.number("days") * DAY_SECONDS,
+      grants,
+    };
+    showOnce(t.token, (await mutate<{ token: string }>("POST", api`tokens`, { body })).token);
+  };
+  return (
+    <FormDialog large title={t.createToken} action={t.createToken} onSubmit={create}>
+      <div class="fields">
+        <Field name="label" required label={t.tokenLabel} help={t.tokenLabelHelp} />
+        <Field name="days" type="number" required min={1} max={366} initial={90} label={t.expiresInDays} />
+      </div>
+      <GrantFields grants={grants} verbs={["read", "read-secret", "report", "observe"]} onChange={setGrants} />
     </FormDialog>
   );
 }

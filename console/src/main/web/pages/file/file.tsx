@@ -1,6 +1,6 @@
 import { filePath, useCurrentVersion, type Version } from "../../api/files";
 import { useLive } from "../../api/live";
-import { checkPermission } from "../../api/rights";
+import { checkAdministrator, checkPermission } from "../../api/rights";
 import type { CanaryRule, Coordinate, ListedFile } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
 import { FileTable, applicationCrumbs, useFiles } from "../../components/files";
@@ -130,6 +130,7 @@ function FileActions({ file, current }: { file: Coordinate; current: Version }) 
       />
       <Menu>
         <Button icon="upload" label={t.upload} blocked={checkPermission(file, "edit")} onClick={upload} />
+        <Button icon="access" label={t.reviewAccess} blocked={checkAdministrator()} href={at.accessReview(file)} />
         <Button
           icon="download"
           label={t.download}

@@ -21,8 +21,8 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
     private static final FilePermissions READER = new FilePermissions(List.of(Grant.everywhere(EnumSet.of(Verb.READ))));
     private static final FilePermissions PUBLISHER = new FilePermissions(List.of(Grant.everywhere(
             EnumSet.of(Verb.READ, Verb.REPORT, Verb.EDIT, Verb.RELEASE, Verb.APPROVE, Verb.ROLLBACK))));
-    private static final FilePermissions ADMIN =
-            new FilePermissions(List.of(Grant.everywhere(EnumSet.complementOf(EnumSet.of(Verb.OBSERVE)))));
+    private static final FilePermissions ADMIN = new FilePermissions(
+            List.of(Grant.everywhere(EnumSet.complementOf(EnumSet.of(Verb.OBSERVE, Verb.ISSUE_TOKEN)))));
 
     public FilePermissions {
         grants = List.copyOf(grants);
@@ -112,6 +112,11 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
     /** Returns whether the verb is allowed on every file of the application, including future files. */
     public boolean allowsAll(Verb verb, String environment, String application) {
         return grants.stream().anyMatch(each -> each.coversAllOf(environment, application) && each.includes(verb));
+    }
+
+    /** Returns whether the verb is allowed on every file that a grant covers, including future files. */
+    public boolean allowsAll(Verb verb, Grant files) {
+        return grants.stream().anyMatch(each -> each.includes(verb) && each.contains(files));
     }
 
     /**

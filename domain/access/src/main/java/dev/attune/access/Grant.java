@@ -3,6 +3,7 @@ package dev.attune.access;
 import dev.attune.model.config.Coordinate;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Allows a set of verbs on the files that match three patterns. Patterns match whole names; {@code *} stands for any
@@ -31,8 +32,11 @@ public record Grant(String environment, String application, String file, Set<Ver
 
     boolean includes(Verb verb) {
         if (verbs.contains(verb)) return true;
+        if (verb == Verb.ISSUE_TOKEN) return false;
         if (verbs.contains(Verb.ADMIN) && verb != Verb.EMERGENCY && verb != Verb.OBSERVE) return true;
-        return verb == Verb.READ && verbs.stream().anyMatch(each -> each != Verb.READ_SECRET && each != Verb.REPORT);
+        return verb == Verb.READ
+                && verbs.stream()
+                        .anyMatch(each -> each != Verb.READ_SECRET && each != Verb.REPORT && each != Verb.ISSUE_TOKEN);
     }
 
     /** Returns whether this grant covers the file. An empty argument matches any pattern. */
@@ -67,6 +71,25 @@ public record Grant(String environment, String application, String file, Set<Ver
     /** Returns whether this grant covers every file of the application. */
     boolean coversAllOf(String env, String app) {
         return matches(environment, env) && matches(application, app) && file.equals(ANY);
+    }
+
+    /** Returns whether this grant covers every file that another one can cover. In doubt, it returns false. */
+    boolean contains(Grant other) {
+        // Only a star matches a star of the other pattern. But e* does not contain east/*, which may name an overlay.
+        boolean containsFiles = file.equals(ANY)
+                || file.equals(other.file)
+                || (!other.file.contains("/") && !other.file.equals(ANY) && matches(file, other.file));
+        return containsFiles && matches(environment, other.environment) && matches(application, other.application);
+    }
+
+    /** Returns the patterns, as in {@code prod/orders/app.yaml}. */
+    public String describeFiles() {
+        return environment + "/" + application + "/" + file;
+    }
+
+    /** Returns this grant as it is written on the command line. */
+    public String describe() {
+        return verbs.stream().map(Verb::word).collect(Collectors.joining(",", describeFiles() + ":", ""));
     }
 
     static boolean matches(String pattern, String text) {

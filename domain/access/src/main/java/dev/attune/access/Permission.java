@@ -16,6 +16,8 @@ public enum Permission {
     READ_KEYS,
     /** Changing raw keys and leases: all of them with {@link #PUBLISH}, or some by a {@link KeyGrant}. */
     WRITE_KEYS,
+    /** Creating, listing and revoking tokens: all of them with {@link #ADMIN}, or some by {@link Verb#ISSUE_TOKEN}. */
+    ISSUE_TOKENS,
     /** Managing the cluster, its members and its tokens, and taking backups. */
     ADMIN
 }

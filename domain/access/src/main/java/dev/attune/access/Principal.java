@@ -86,6 +86,7 @@ public record Principal(
     public boolean may(Permission permission) {
         if (permission == Permission.READ_KEYS && !keyGrants.isEmpty()) return true;
         if (permission == Permission.WRITE_KEYS && keyGrants.stream().anyMatch(KeyGrant::write)) return true;
+        if (permission == Permission.ISSUE_TOKENS && rights.allows(Verb.ISSUE_TOKEN, "", "", "")) return true;
         return permission == Permission.PUBLIC
                 || role.map(r -> r.allows(permission)).orElse(false);
     }
@@ -109,6 +110,7 @@ public record Principal(
         return switch (permission) {
             case READ_KEYS -> "a role with read, or a grant on the keys";
             case WRITE_KEYS -> "a role with publish, or a grant to write the keys";
+            case ISSUE_TOKENS -> "a role with admin, or a grant of issue-token";
             default -> "a role with " + permission.name().toLowerCase(Locale.ROOT);
         };
     }

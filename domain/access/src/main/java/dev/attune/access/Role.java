@@ -23,7 +23,7 @@ public enum Role {
             case MONITOR -> this != SCOPED;
             case READ, READ_KEYS -> this != SCOPED && this != MONITOR;
             case PUBLISH, WRITE_KEYS -> this == PUBLISHER || this == ADMIN;
-            case ADMIN -> this == ADMIN;
+            case ADMIN, ISSUE_TOKENS -> this == ADMIN;
         };
     }
 

@@ -4,7 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Locale;
 
-/** An action on files. Every verb except {@link #READ_SECRET} and {@link #REPORT} includes {@link #READ}. */
+/** An action on files. Every verb except {@link #READ_SECRET}, {@link #REPORT} and {@link #ISSUE_TOKEN} includes {@link #READ}. */
 public enum Verb {
     /** Read content, keys, history and the connected instances. Secret values are masked. */
     READ,
@@ -20,7 +20,7 @@ public enum Verb {
     APPROVE,
     /** Roll back to earlier releases. */
     ROLLBACK,
-    /** Every verb except {@link #EMERGENCY} and {@link #OBSERVE}, plus changing the rules of an environment. */
+    /** Every verb except {@link #EMERGENCY}, {@link #OBSERVE} and {@link #ISSUE_TOKEN}, plus changing the rules of an environment. */
     ADMIN,
     /**
      * Bypass approvals and freeze windows. Only the administrator role has this verb without a grant; {@link #ADMIN}
@@ -28,7 +28,9 @@ public enum Verb {
      */
     EMERGENCY,
     /** Like {@link #READ}, but an instance with this verb only observes: it has no vote. No other verb and no role includes it. */
-    OBSERVE;
+    OBSERVE,
+    /** Create, list and revoke the delegated tokens of applications. No other verb includes it. */
+    ISSUE_TOKEN;
 
     /** Returns the name that the API uses. */
     public String word() {
@@ -40,6 +42,6 @@ public enum Verb {
         for (Verb verb : values()) if (verb.word().equals(word)) return verb;
         throw new AttuneException(
                 ErrorCode.INVALID_ARGUMENT,
-                "verb: unknown (expected: read, read-secret, report, edit, release, approve, rollback, admin, emergency or observe)");
+                "verb: unknown (expected: read, read-secret, report, edit, release, approve, rollback, admin, emergency, observe or issue-token)");
     }
 }

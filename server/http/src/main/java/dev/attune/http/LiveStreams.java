@@ -138,6 +138,11 @@ public final class LiveStreams {
         for (Open each : List.copyOf(all)) if (which.test(each.caller)) each.closer.run();
     }
 
+    /** Returns the ids of the tokens and sessions that have an open stream. */
+    public List<String> listTokenIds() {
+        return List.copyOf(byToken.keySet());
+    }
+
     /** Returns the number of open streams. */
     public int count() {
         return byToken.values().stream().mapToInt(Set::size).sum();

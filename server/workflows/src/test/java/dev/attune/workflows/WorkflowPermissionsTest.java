@@ -11,6 +11,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
+import dev.attune.services.auth.TokenService;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.instances.CrashService;
@@ -28,6 +29,7 @@ import dev.attune.services.search.FileSearch;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.transfer.EnvironmentExporter;
+import dev.attune.workflows.access.AccessReviewService;
 import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.bulk.BulkFileService;
 import dev.attune.workflows.catalog.CatalogService;
@@ -47,6 +49,7 @@ import dev.attune.workflows.rules.RuleService;
 import dev.attune.workflows.timeline.TimelineService;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -73,6 +76,7 @@ final class WorkflowPermissionsTest {
         describe();
 
         matrix.check(
+                AccessReviewService.class,
                 ApplyService.class,
                 BulkFileService.class,
                 CatalogService.class,
@@ -91,6 +95,8 @@ final class WorkflowPermissionsTest {
         Audit audit = new Audit(clock);
         KeyspaceClient reads = new KeyspaceClient(store);
         FileServices files = FileServices.create(store, clock);
+        AccessReviewService access = new AccessReviewService(reads, new TokenService(store, clock), Map.of(), clock);
+        matrix.row("AccessReviewService.review/2", Permission.ADMIN, by -> access.review(by, FILE));
         InstanceDirectory instances = InstanceDirectory.ofSingleNode(store, clock);
         var given =
                 new RolloutNode.Dependencies(store, Runnable::run, timer, () -> false, clock, MemoryBudget.ofHeap());

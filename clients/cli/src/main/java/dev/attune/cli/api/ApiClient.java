@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -107,6 +108,11 @@ public final class ApiClient {
     /** Reports a warning as if a response had it. */
     void warn(CodedWarning warning) {
         warnings.accept(warning);
+    }
+
+    private static boolean isExpired(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof CertificateExpiredException || (cause != null && isExpired(cause));
     }
 
     private static SSLContext trust(Path authority) {
@@ -194,7 +200,9 @@ public final class ApiClient {
                 throw new AttuneException(
                         ErrorCode.UNAUTHENTICATED,
                         "the certificate of " + base() + " is not trusted (" + e.getMessage()
-                                + "); give its CA certificate with --ca FILE",
+                                + (isExpired(e)
+                                        ? "); it has expired, so renew it on the node"
+                                        : "); give its CA certificate with --ca FILE"),
                         e);
             } catch (IOException e) {
                 failure = lost(request, e);

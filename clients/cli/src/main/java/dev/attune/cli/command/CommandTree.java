@@ -1,5 +1,6 @@
 package dev.attune.cli.command;
 
+import dev.attune.cli.command.access.AccessReviewCommand;
 import dev.attune.cli.command.access.AuditCommands;
 import dev.attune.cli.command.access.ContextCommands;
 import dev.attune.cli.command.access.GroupCommands;
@@ -292,6 +293,7 @@ public final class CommandTree {
                 .addSubcommand("import", new ImportCommand())
                 .addSubcommand("impact", new InstanceCommands.Impact())
                 .addSubcommand("settings", SettingsCommands.createForFile())
+                .addSubcommand("access", new AccessReviewCommand())
                 .addSubcommand("purge", new PurgeCommand());
     }
 

@@ -14,6 +14,9 @@ public enum WarningCode {
     MATCHES_NOTHING,
     UNPROTECTED,
 
+    // Users and tokens
+    ACCESS_REMAINS,
+
     // Instances
     INSTANCES_REFUSED,
     NODE_UNREACHABLE,

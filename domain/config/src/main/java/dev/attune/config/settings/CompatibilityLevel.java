@@ -149,6 +149,8 @@ public record CompatibilityLevel(int number) {
         ROLLOUTS_AWAIT_FLEET(
                 6,
                 "Each application of a rollout gets a canary, an instance that joins can reject the release, the successor of a crashed one cannot confirm it alone, and a restart waits for a starting instance."),
+        DELEGATED_TOKENS(
+                6, "The verb issue-token can be granted, with which a team issues the tokens of its applications."),
         RULES_FOLLOW_RENAME(
                 6,
                 "A rename takes approvals, freezes, kill switches, pins and pauses along, and the stricter rule wins."),

@@ -7,11 +7,13 @@ import static dev.attune.api.ApiValues.timeOrNull;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.api.ApiValues;
 import dev.attune.api.access.AccessRequest;
 import dev.attune.api.access.CallerInfo;
 import dev.attune.api.access.CreatedToken;
 import dev.attune.api.access.GroupList;
 import dev.attune.api.access.GroupRequest;
+import dev.attune.api.access.TokenActivity;
 import dev.attune.api.access.TokenInfo;
 import dev.attune.api.access.TokenList;
 import dev.attune.api.access.TokenRequest;
@@ -49,18 +51,18 @@ public final class TokenRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.post("/api/v1/tokens", Permission.ADMIN, "tokenCreate", this::create)
+        table.add(Route.post("/api/v1/tokens", Permission.ISSUE_TOKENS, "tokenCreate", this::create)
                 .accepts(TokenRequest.class)
                 .returns(201, CreatedToken.class)
-                .summary("Creates a token."));
-        table.add(Route.get("/api/v1/tokens", Permission.ADMIN, "tokenList", this::list)
+                .summary("Creates a token. With only the verb issue-token, it must be a delegated one."));
+        table.add(Route.get("/api/v1/tokens", Permission.ISSUE_TOKENS, "tokenList", this::list)
                 .returns(200, TokenList.class)
-                .summary("Every token, without its text"));
+                .summary("Lists the tokens that the caller may revoke, without their secrets."));
         table.add(Route.put("/api/v1/tokens/{id}", Permission.ADMIN, "tokenUpdate", this::update)
                 .accepts(AccessRequest.class)
                 .returns(204)
                 .summary("Replaces the role and the grants of a token, and closes its streams."));
-        table.add(Route.delete("/api/v1/tokens/{id}", Permission.ADMIN, "tokenRevoke", this::revoke)
+        table.add(Route.delete("/api/v1/tokens/{id}", Permission.ISSUE_TOKENS, "tokenRevoke", this::revoke)
                 .returns(204)
                 .summary("Revokes a token and closes its streams"));
         table.add(Route.get("/api/v1/groups", Permission.ADMIN, "groupList", this::groups)
@@ -132,8 +134,8 @@ public final class TokenRoutes implements Routes {
     }
 
     private Reply list(Request request) {
-        List<TokenRecord> all = tokens.list(request.principal());
-        return Reply.json(200, new TokenList(MappedList.of(all, TokenRoutes::toInfo)));
+
+        return Reply.json(200, new TokenList(tokens.listWithActivity(request.principal(), TokenRoutes::toInfo)));
     }
 
     private Reply update(Request request) {
@@ -161,6 +163,10 @@ public final class TokenRoutes implements Routes {
     }
 
     static TokenInfo toInfo(TokenRecord token) {
+        return toInfo(token, null);
+    }
+
+    private static TokenInfo toInfo(TokenRecord token, @Nullable TokenActivity activity) {
         Scope scope = token.scope();
         boolean scoped = !scope.equals(Scope.NONE);
         return new TokenInfo(
@@ -172,7 +178,9 @@ public final class TokenRoutes implements Routes {
                 ScopeJson.toKeyGrantInfos(scope.keys()),
                 scoped ? ScopeJson.toGrantInfos(scope.grants()) : null,
                 scoped ? scope.groups() : null,
-                toWord(token.source()));
+                toWord(token.source()),
+                ApiValues.emptyToNull(token.issuer()),
+                activity);
     }
 
     /** Returns the API's word for the source of a login, or null for a token. */

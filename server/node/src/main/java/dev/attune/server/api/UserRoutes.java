@@ -13,9 +13,11 @@ import dev.attune.api.access.UserInfo;
 import dev.attune.api.access.UserList;
 import dev.attune.api.access.UserPassword;
 import dev.attune.api.access.UserRequest;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
@@ -23,7 +25,9 @@ import dev.attune.http.memory.MappedList;
 import dev.attune.services.auth.PasswordRules;
 import dev.attune.services.auth.PeopleService;
 import dev.attune.services.auth.Scope;
+import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.UserService;
+import java.util.List;
 import java.util.Optional;
 
 /** The routes by which administrators manage people. A generated password appears in one response only. */
@@ -82,7 +86,18 @@ public final class UserRoutes implements Routes {
     private Reply update(Request request) {
         AccessRequest body = request.json(AccessRequest.class);
         Scope scope = ScopeJson.toScope(body.grants(), body.keys(), body.groups());
-        users.update(request.principal(), request.path("user"), Role.parse(orEmpty(body.role())), scope);
+        Role role = Role.parse(orEmpty(body.role()));
+        // Afterwards, a failure to list them would hide that the update has succeeded.
+        List<TokenRecord> held = people.listHeld(request.principal(), request.path("user"));
+        users.update(request.principal(), request.path("user"), role, scope);
+        for (TokenRecord each : held)
+            if (!each.isOfLogin()
+                    && role != Role.ADMIN
+                    && (each.role() != role || !each.scope().equals(scope)))
+                RequestWarnings.add(
+                        WarningCode.ACCESS_REMAINS,
+                        "The token " + each.name() + " keeps its own permissions. To change them: attune token update "
+                                + each.id());
         return Reply.empty(204);
     }
 

@@ -1,6 +1,7 @@
 package dev.attune.server.node;
 
 import dev.attune.access.Permission;
+import dev.attune.access.Role;
 import dev.attune.http.Facade;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.RouteTable;
@@ -22,25 +23,32 @@ import dev.attune.server.login.LoginRoutes;
 import dev.attune.server.login.PasswordLogins;
 import dev.attune.server.login.ProviderOptions;
 import dev.attune.server.login.WorkloadAuthenticator;
+import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.AccessKeys;
 import dev.attune.services.auth.BrowserSessions;
 import dev.attune.services.auth.LoginService;
+import dev.attune.services.auth.LoginSource;
 import dev.attune.services.auth.PasswordHasher;
 import dev.attune.services.auth.PeopleService;
 import dev.attune.services.auth.RefusedTokens;
+import dev.attune.services.auth.TokenActivityLog;
 import dev.attune.services.auth.TokenRateLimiter;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.TrustService;
 import dev.attune.services.auth.UserService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.secrets.Secrets;
+import dev.attune.workflows.access.AccessReviewRoutes;
+import dev.attune.workflows.access.AccessReviewService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Creates a node's tokens, logins and rate limit, and the streams that are closed when a permission is lost. */
@@ -56,6 +64,7 @@ final class AccessWiring {
     private final TokenRateLimiter limiter = new TokenRateLimiter(System::nanoTime);
     private final RefusedTokens refused = new RefusedTokens();
     private final TokenService tokens;
+    private final Map<LoginSource, Map<String, Role>> externalRoles = new ConcurrentHashMap<>();
     private volatile Optional<IdentityProvider> provider = Optional.empty();
     private volatile Optional<LdapDirectory> directory = Optional.empty();
     private volatile Optional<KubernetesApi> kubernetes = Optional.empty();
@@ -84,10 +93,12 @@ final class AccessWiring {
 
     void allowLogins(ProviderOptions at) {
         provider = Optional.of(new IdentityProvider(at));
+        externalRoles.put(LoginSource.OIDC, at.roles());
     }
 
     void useDirectory(LdapOptions ldap) {
         directory = Optional.of(new LdapDirectory(ldap));
+        externalRoles.put(LoginSource.LDAP, ldap.roles());
     }
 
     void useKubernetes(KubernetesApi api) {
@@ -128,6 +139,9 @@ final class AccessWiring {
                 .timer()
                 .scheduleWithFixedDelay(
                         () -> streams.closeExpired(clock.millis()), 1, EXPIRY_SECONDS, TimeUnit.SECONDS);
+        new LeaderTasks(core.threads(), () -> true)
+                .every(TokenActivityLog.FLUSH_INTERVAL.toSeconds(), "token-activity", () -> tokens.activity()
+                        .flush(streams.listTokenIds()));
         return streams;
     }
 
@@ -152,6 +166,7 @@ final class AccessWiring {
                 core.threads().failures());
         core.threads().timer().scheduleWithFixedDelay(recheck::start, 1, 1, TimeUnit.MINUTES);
         mountTrust(table, new TrustService(store, audit, new IssuerKeyFetcher(() -> kubernetes)::fetch));
+        new AccessReviewRoutes(new AccessReviewService(store, tokens, externalRoles, clock)).mount(table);
         return signing;
     }
 

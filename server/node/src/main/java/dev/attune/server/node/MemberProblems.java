@@ -154,6 +154,8 @@ final class MemberProblems implements ProblemSource {
                                 null,
                                 null,
                                 null,
+                                null,
+                                null,
                                 null));
                 });
         return tokens;

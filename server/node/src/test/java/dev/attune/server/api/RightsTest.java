@@ -54,7 +54,7 @@ final class RightsTest extends SharedNodeFixture {
 
     private static String expected(Route route, Verb has) {
         Set<Verb> covered = EnumSet.of(has);
-        if (has != Verb.READ_SECRET && has != Verb.REPORT) covered.add(Verb.READ);
+        if (has != Verb.READ_SECRET && has != Verb.REPORT && has != Verb.ISSUE_TOKEN) covered.add(Verb.READ);
         if (has == Verb.ADMIN) covered = EnumSet.complementOf(EnumSet.of(Verb.EMERGENCY));
 
         boolean lacksAlternative = route.operationId().equals("commentOnChange")

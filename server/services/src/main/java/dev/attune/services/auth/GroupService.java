@@ -7,16 +7,20 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -45,24 +49,39 @@ public final class GroupService {
     public long put(Principal caller, String name, List<Grant> grants, List<KeyGrant> keys) {
         caller.require(Permission.ADMIN);
         Scope group = new Scope(grants, List.of(), keys);
-        List<Operation> writes = List.of(
-                Operation.Put.of(Scope.groupKey(name), group.encode()),
-                audit.record(caller.name(), "group.put", name, ""));
+        Bytes key = Scope.groupKey(name);
         group.requireFeatures(reads);
-        group.checkNames(reads, caller);
-        KeyspaceClient.Done done = reads.run(new Operation.Txn(List.of(), writes, List.of()));
-        return done.revision();
+        group.checkGrants(reads, caller);
+        return new Transactions(reads).run(view -> {
+            Optional<KeyValue> before = view.get(key);
+            String after = AccessDetails.describe(group);
+            String detail = before.map(each -> describeChange(after, each)).orElse(after);
+            return view.commit(
+                    List.of(Compare.modRevisionIs(
+                            key, before.map(KeyValue::modRevision).orElse(0L))),
+                    List.of(
+                            Operation.Put.of(key, group.encode()),
+                            audit.record(caller.name(), "group.put", name, detail)));
+        });
     }
 
     /** Removes a group. Fails with {@code NOT_FOUND}. */
     public long remove(Principal caller, String name) {
         caller.require(Permission.ADMIN);
-        var exists = dev.attune.model.kv.Compare.exists(Scope.groupKey(name));
-        List<Operation> writes = List.of(
-                Operation.Delete.of(Scope.groupKey(name)), audit.record(caller.name(), "group.remove", name, ""));
-        KeyspaceClient.Done done = reads.run(new Operation.Txn(List.of(exists), writes, List.of()));
-        if (!done.succeeded()) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no group of this name.");
-        return done.revision();
+        return new Transactions(reads).run(view -> {
+            KeyValue before = view.get(Scope.groupKey(name))
+                    .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "There is no group of this name."));
+            return view.commit(
+                    List.of(Compare.modRevisionIs(before.key(), before.modRevision())),
+                    List.of(
+                            Operation.Delete.of(before.key()),
+                            audit.record(
+                                    caller.name(), "group.remove", name, describeChange(AccessDetails.NONE, before))));
+        });
+    }
+
+    private static String describeChange(String after, KeyValue before) {
+        return AccessDetails.appendBefore(after, AccessDetails.describe(Scope.decode(before.value())));
     }
 
     /** The grants of a scope together with those of its groups. */

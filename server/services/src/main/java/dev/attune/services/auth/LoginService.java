@@ -134,7 +134,12 @@ public final class LoginService {
                 if (updated.equals(login)) continue;
                 writes.add(Operation.Put.of(login.key(), updated.value()));
                 writes.add(audit.record(
-                        author, "token.update", target, person.role().word() + " " + groups));
+                        author,
+                        "token.update",
+                        target,
+                        AccessDetails.appendBefore(
+                                person.role().word() + " " + groups,
+                                login.role().word() + " " + login.scope().groups())));
             }
             reads.runWithoutListLimit(new Operation.Txn(List.of(Compare.exists(login.key())), writes, List.of()));
         }

@@ -73,13 +73,15 @@ public record Scope(
         return stored.equals(NONE_STORED) ? NONE : Records.read(stored, Scope.class);
     }
 
-    /** Warns of unknown groups. A grant often precedes its files, so its name is reported only if it resembles another. */
-    void checkNames(KeyspaceClient store, Principal caller) {
-        checkNames(store, caller, grants, groups);
+    /** Refuses a verb that the level lacks, and warns of unknown groups. A grant often precedes its files, so its name is reported only if it resembles another. */
+    void checkGrants(KeyspaceClient store, Principal caller) {
+        checkGrants(store, caller, grants, groups);
     }
 
     /** Skips patterns, and the names into which a trust rule inserts a claim. */
-    static void checkNames(KeyspaceClient store, Principal caller, List<Grant> grants, List<String> groups) {
+    static void checkGrants(KeyspaceClient store, Principal caller, List<Grant> grants, List<String> groups) {
+        if (grants.stream().anyMatch(each -> each.verbs().contains(Verb.ISSUE_TOKEN)))
+            TokenDelegation.requireEnabled(store);
         for (String group : groups)
             if (UnknownName.isWellFormed(group)
                     && store.one(groupKey(group), ReadLevel.LINEARIZABLE).isEmpty())

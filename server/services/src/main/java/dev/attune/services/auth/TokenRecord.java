@@ -20,9 +20,17 @@ import java.util.HexFormat;
  * @param expiresMillis the expiry time, in epoch milliseconds; 0 for never
  * @param scope the permissions in addition to those of the role
  * @param source the login that issued it, if any
+ * @param issuer the creator of a {@linkplain TokenDelegation delegated} token; empty for other tokens
  */
 public record TokenRecord(
-        String hash, String name, Role role, long createdMillis, long expiresMillis, Scope scope, LoginSource source) {
+        String hash,
+        String name,
+        Role role,
+        long createdMillis,
+        long expiresMillis,
+        Scope scope,
+        LoginSource source,
+        String issuer) {
     /** The name of an administrator token that a node created. */
     public static final String BOOTSTRAP = "bootstrap";
 
@@ -30,13 +38,30 @@ public record TokenRecord(
     public static final String RESTORE = "restore";
 
     private static final String FOLDER = "token/";
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
+    private static final int VERSION_WITHOUT_ISSUER = 4;
     private static final int VERSION_WITHOUT_SOURCE = 3;
     private static final int VERSION_WITHOUT_SCOPE = 2;
     private static final int VERSION_WITHOUT_EXPIRY = 1;
     private static final int ID_LENGTH = 16;
     // Every request hashes its token, and looking the algorithm up takes longer than that.
     private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(TokenRecord::createDigest);
+
+    /** Creates the record of a token that is not delegated. */
+    public TokenRecord(
+            String hash,
+            String name,
+            Role role,
+            long createdMillis,
+            long expiresMillis,
+            Scope scope,
+            LoginSource source) {
+        this(hash, name, role, createdMillis, expiresMillis, scope, source, "");
+    }
+
+    boolean isDelegated() {
+        return !issuer.isEmpty();
+    }
 
     /** Returns the key prefix of all tokens. */
     public static Bytes folder() {
@@ -78,13 +103,14 @@ public record TokenRecord(
     /** Encodes this record for storage. */
     public Bytes value() {
         Encoder out = new Encoder()
-                .byteValue(needsSource() ? VERSION : VERSION_WITHOUT_SOURCE)
+                .byteValue(isDelegated() ? VERSION : needsSource() ? VERSION_WITHOUT_ISSUER : VERSION_WITHOUT_SOURCE)
                 .text(name)
                 // As a scoped token without a scope: nodes that do not know the role read that, and allow it nothing.
                 .text((role == Role.MONITOR ? Role.SCOPED : role).word())
                 .varint(createdMillis)
                 .varint(expiresMillis)
                 .bytes(scope.encode());
+        if (isDelegated()) return out.text(source.name()).text(issuer).toBytes();
         return (needsSource() ? out.text(source.name()) : out).toBytes();
     }
 
@@ -99,7 +125,7 @@ public record TokenRecord(
     }
 
     TokenRecord withAccess(Role newRole, Scope newScope) {
-        return new TokenRecord(hash, name, newRole, createdMillis, expiresMillis, newScope, source);
+        return new TokenRecord(hash, name, newRole, createdMillis, expiresMillis, newScope, source, issuer);
     }
 
     /** Decodes the record that is stored at {@code key}. */
@@ -115,8 +141,9 @@ public record TokenRecord(
         Scope scope = version <= VERSION_WITHOUT_SCOPE ? Scope.NONE : Scope.decode(in.bytes());
         if (role == Role.SCOPED && scope.equals(Scope.NONE)) role = Role.MONITOR;
         LoginSource source = version <= VERSION_WITHOUT_SOURCE ? impliedSource(name) : LoginSource.valueOf(in.text());
+        String issuer = version <= VERSION_WITHOUT_ISSUER ? "" : in.text();
         return new TokenRecord(
-                key.toUtf8().substring(1 + FOLDER.length()), name, role, created, expires, scope, source);
+                key.toUtf8().substring(1 + FOLDER.length()), name, role, created, expires, scope, source, issuer);
     }
 
     /** Returns whether a person got it by logging in. */

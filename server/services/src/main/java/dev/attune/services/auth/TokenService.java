@@ -6,6 +6,7 @@ import dev.attune.access.KeyGrant;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.api.access.TokenActivity;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.Authorizer;
 import dev.attune.http.memory.MappedList;
@@ -42,9 +43,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bearer tokens: 256 random bits, of which the store keeps only the SHA-256. Random tokens need no slow hash, because
@@ -68,6 +71,7 @@ public final class TokenService implements Authorizer {
     private final GrantInterner<KeyGrant> keyGrants = new GrantInterner<>();
     private final TokenRateLimiter limiter;
     private final RefusedTokens refused;
+    private final TokenActivityLog activity;
     private volatile Function<String, CompletableFuture<Principal>> identityTokens = token -> unknown();
 
     /** Creates a service without a rate limit. */
@@ -84,10 +88,15 @@ public final class TokenService implements Authorizer {
         this.audit = new Audit(clock);
         this.reads = new KeyspaceClient(keyspace);
         this.groups = new GroupService(reads, audit);
+        this.activity = new TokenActivityLog(reads, clock);
     }
 
     public GroupService groups() {
         return groups;
+    }
+
+    public TokenActivityLog activity() {
+        return activity;
     }
 
     /** Generates a random token, without storing it. */
@@ -153,7 +162,7 @@ public final class TokenService implements Authorizer {
                         Optional.of(Role.SCOPED),
                         workload.id(),
                         workload.expiresMillis(),
-                        toPermissions(rights.files()),
+                        toPermissions(Role.SCOPED, rights),
                         sources,
                         revision,
                         keyGrants.intern(rights.keys())));
@@ -178,26 +187,36 @@ public final class TokenService implements Authorizer {
     }
 
     /**
-     * Creates a token. Its secret is returned and never stored.
+     * Creates a token. Its secret is returned and never stored. Only an administrator is not bound by {@link TokenDelegation}.
      *
      * @param validFor empty for a token that does not expire
      * @param scope the permissions of a scoped token; {@link Scope#NONE} for other roles
      */
     public Created create(Principal caller, String name, Role role, Optional<Duration> validFor, Scope scope) {
-        caller.require(Permission.ADMIN);
-        scope.checkNames(reads, caller);
+        caller.require(Permission.ISSUE_TOKENS);
         requireScopeForRole(role, scope);
-        CallerNames.require(name);
+        boolean delegated = TokenDelegation.applies(reads, caller, name);
         long now = clock.millis();
         long expiresMillis = validFor.map(
                         time -> now + requireValidLifetime(time).toMillis())
                 .orElse(0L);
         String token = generate(random);
-        TokenRecord created =
-                new TokenRecord(TokenRecord.hashOf(token), name, role, now, expiresMillis, scope, LoginSource.NONE);
+        TokenRecord created = new TokenRecord(
+                TokenRecord.hashOf(token),
+                name,
+                role,
+                now,
+                expiresMillis,
+                scope,
+                LoginSource.NONE,
+                delegated ? caller.name() : "");
+        if (delegated) TokenDelegation.requireIssuable(reads, caller, created);
+        else CallerNames.require(name);
+        scope.checkGrants(reads, caller);
         List<Operation> writes = List.of(
                 Operation.Put.of(created.key(), created.value()),
-                audit.record(caller.name(), "token.create", created.id() + " " + name, role.word()));
+                audit.record(
+                        caller.name(), "token.create", created.id() + " " + name, AccessDetails.describe(created)));
         scope.requireFeatures(reads);
         reads.requireFeatureIf(created.needsSource(), ClusterFeature.USERS);
         reads.run(new Operation.Txn(List.of(), writes, List.of()));
@@ -224,8 +243,25 @@ public final class TokenService implements Authorizer {
     /** Returns the records of all tokens. */
     public List<TokenRecord> list(Principal caller) {
         caller.require(Permission.ADMIN);
+        return listManaged(caller);
+    }
+
+    /** Returns the tokens that the caller may revoke. */
+    private List<TokenRecord> listManaged(Principal caller) {
         List<KeyValue> all = reads.range(KeyRange.prefix(TokenRecord.folder()), ReadLevel.LINEARIZABLE);
+        if (!caller.may(Permission.ADMIN))
+            all = all.stream()
+                    .filter(kv -> TokenDelegation.mayManage(caller, TokenRecord.of(kv.key(), kv.value())))
+                    .toList();
         return MappedList.of(all, kv -> TokenRecord.of(kv.key(), kv.value()));
+    }
+
+    /** Returns the tokens that the caller may revoke, each with its last use, which is null for a login. */
+    public <T> List<T> listWithActivity(
+            Principal caller, BiFunction<TokenRecord, @Nullable TokenActivity, T> describe) {
+        caller.require(Permission.ISSUE_TOKENS);
+        TokenActivityLog.LastUses uses = activity.read();
+        return MappedList.of(listManaged(caller), each -> describe.apply(each, uses.describe(each)));
     }
 
     /** Returns the permissions on files of each valid token, by its name and ID. */
@@ -244,25 +280,28 @@ public final class TokenService implements Authorizer {
     /** Replaces the role and the grants of a token, and closes its streams. The last administrator token keeps its role. */
     public void update(Principal caller, String id, Role role, Scope scope) {
         caller.require(Permission.ADMIN);
-        scope.checkNames(reads, caller);
+        scope.checkGrants(reads, caller);
         requireScopeForRole(role, scope);
-        Target target = findTarget(id, role != Role.ADMIN);
+        Target target = findTarget(caller, id, role != Role.ADMIN);
         if (target.token().isOfLogin())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "A login has the permissions of its user. Change those: attune user update NAME --role ROLE");
         reads.requireFeature(ClusterFeature.USERS);
         TokenRecord updated = target.token().withAccess(role, scope);
+        if (updated.isDelegated()) TokenDelegation.requireValid(updated);
+        String detail =
+                AccessDetails.appendBefore(AccessDetails.describe(updated), AccessDetails.describe(target.token()));
         List<Operation> writes = List.of(
                 Operation.Put.of(updated.key(), updated.value()),
-                audit.record(caller.name(), "token.update", id + " " + updated.name(), role.word()));
+                audit.record(caller.name(), "token.update", id + " " + updated.name(), detail));
         if (!reads.run(new Operation.Txn(target.unchanged(), writes, List.of())).succeeded()) throw conflict();
     }
 
     /** Revokes a token. The last administrator token is refused. */
     public void revoke(Principal caller, String id) {
-        caller.require(Permission.ADMIN);
-        Target target = findTarget(id, true);
+        caller.require(Permission.ISSUE_TOKENS);
+        Target target = findTarget(caller, id, true);
         TokenRecord revoked = target.token();
         List<Operation> writes = new ArrayList<>(planDeletion(revoked));
         if (revoked.isFromFile()) writes.add(Operation.Put.of(revoked.revocationKey(), Bytes.EMPTY));
@@ -275,6 +314,7 @@ public final class TokenService implements Authorizer {
     static List<Operation> planDeletion(TokenRecord token) {
         List<Operation> writes = new ArrayList<>(LoginService.end(token));
         writes.add(Operation.Delete.of(SigningKey.key(token.id())));
+        writes.add(Operation.Delete.of(TokenActivityLog.key(token.id())));
         return writes;
     }
 
@@ -282,11 +322,12 @@ public final class TokenService implements Authorizer {
     private record Target(TokenRecord token, List<Compare> unchanged) {}
 
     /** @param losesAdmin whether the token is no administrator token afterwards, so that another one must remain */
-    private Target findTarget(String id, boolean losesAdmin) {
+    private Target findTarget(Principal caller, String id, boolean losesAdmin) {
         if (!isId(id))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "id: not a token id (expected: 16 of 0-9 and a-f)");
         KeyValue stored = reads.range(KeyRange.prefix(TokenRecord.keyOfHash(id)), ReadLevel.LINEARIZABLE).stream()
                 .findFirst()
+                .filter(each -> TokenDelegation.mayManage(caller, TokenRecord.of(each.key(), each.value())))
                 .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "No token has this id."));
         TokenRecord token = TokenRecord.of(stored.key(), stored.value());
         List<KeyValue> conditions = losesAdmin && token.isAdministratorToken()
@@ -405,24 +446,31 @@ public final class TokenService implements Authorizer {
                             + " If no administrator token is valid, restart a node, which then writes one to its data directory,"
                             + " or run this on the host of a node: attune token recover --data-dir DIR"));
         }
-        limiter.admit(record.id());
+        String id = record.id();
+        limiter.admit(id);
+        if (!record.isOfLogin()) activity.mark(id);
         if (record.scope().equals(Scope.NONE))
-            return CompletableFuture.completedFuture(new Principal(
-                    record.name(), Optional.of(record.role()), record.id(), record.expiresMillis(), revision));
+            return CompletableFuture.completedFuture(
+                    new Principal(record.name(), Optional.of(record.role()), id, record.expiresMillis(), revision));
         return groups.resolve(record.scope())
                 .thenApply(rights -> new Principal(
                         record.name(),
                         Optional.of(record.role()),
-                        record.id(),
+                        id,
                         record.expiresMillis(),
-                        toPermissions(rights.files()
-                                .with(FilePermissions.of(record.role()).grants())),
+                        toPermissions(record.role(), rights),
                         record.scope().groups(),
                         revision,
                         keyGrants.intern(rights.keys())));
     }
 
-    private FilePermissions toPermissions(FilePermissions granted) {
+    /** Returns the permissions that a request with this role and scope would have. Blocks. */
+    FilePermissions resolve(Role role, Scope scope) {
+        return toPermissions(role, Futures.await(groups.resolve(scope)));
+    }
+
+    private FilePermissions toPermissions(Role role, GroupService.Resolved scope) {
+        FilePermissions granted = scope.files().with(FilePermissions.of(role).grants());
         // Reading the level costs a lookup, and few grants depend on it.
         boolean foldersOnly =
                 granted.grants().stream().anyMatch(each -> each.file().contains("/"))

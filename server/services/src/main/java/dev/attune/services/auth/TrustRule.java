@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +105,11 @@ public record TrustRule(
     }
 
     private Scope fill(Map<String, String> names) {
+        return fill(names, group -> true);
+    }
+
+    /** Returns the permissions for these values of the placeholders, with only the selected groups. */
+    Scope fill(Map<String, String> names, Predicate<String> selected) {
         UnaryOperator<String> fill = template -> ClaimPatterns.fill(template, names);
         return new Scope(
                 grants.stream()
@@ -113,7 +119,7 @@ public record TrustRule(
                                 fill.apply(each.file()),
                                 each.verbs()))
                         .toList(),
-                groups.stream().map(fill).toList(),
+                groups.stream().map(fill).filter(selected).toList(),
                 keys.stream()
                         .map(each -> new KeyGrant(fill.apply(each.prefix()), each.write()))
                         .toList());

@@ -16,11 +16,13 @@ import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -70,27 +72,45 @@ public final class TrustService {
         caller.require(Permission.ADMIN);
         rule.requireValid();
         store.requireFeature(ClusterFeature.WORKLOAD_IDENTITY);
-        Scope.checkNames(store, caller, rule.grants(), rule.groups());
+        Scope.checkGrants(store, caller, rule.grants(), rule.groups());
         // A rule can be narrowed while its issuer is down.
         TrustRule.IssuerKeys known =
                 Futures.await(read(ReadLevel.LINEARIZABLE)).keys().get(rule.issuer());
-        List<Operation> writes = List.of(
-                Operation.Put.of(ruleKey(name), Records.write(rule)),
-                Operation.Put.of(
-                        keysKey(rule.issuer()), Records.write(known != null ? known : fetcher.apply(rule.issuer()))),
-                audit.record(caller.name(), "trust.put", name, rule.issuer().url() + " " + rule.claims()));
-        store.run(new Operation.Txn(List.of(), writes, List.of()));
+        Operation keys = Operation.Put.of(
+                keysKey(rule.issuer()), Records.write(known != null ? known : fetcher.apply(rule.issuer())));
+        Bytes key = ruleKey(name);
+        new Transactions(store).run(view -> {
+            Optional<KeyValue> before = view.get(key);
+            String after = AccessDetails.describe(rule);
+            String detail = before.map(each -> describeChange(after, each)).orElse(after);
+            return view.commit(
+                    List.of(Compare.modRevisionIs(
+                            key, before.map(KeyValue::modRevision).orElse(0L))),
+                    List.of(
+                            Operation.Put.of(key, Records.write(rule)),
+                            keys,
+                            audit.record(caller.name(), "trust.put", name, detail)));
+        });
     }
 
     /** Removes a rule. Fails with {@code NOT_FOUND}. */
     public void remove(Principal caller, String name) {
         caller.require(Permission.ADMIN);
-        List<Operation> writes =
-                List.of(Operation.Delete.of(ruleKey(name)), audit.record(caller.name(), "trust.remove", name, ""));
-        if (!store.run(new Operation.Txn(List.of(Compare.exists(ruleKey(name))), writes, List.of()))
-                .succeeded())
-            throw new AttuneException(
-                    ErrorCode.NOT_FOUND, "There is no trust rule of this name. List them: attune trust list");
+        new Transactions(store).run(view -> {
+            KeyValue before = view.get(ruleKey(name))
+                    .orElseThrow(() -> new AttuneException(
+                            ErrorCode.NOT_FOUND, "There is no trust rule of this name. List them: attune trust list"));
+            return view.commit(
+                    List.of(Compare.modRevisionIs(before.key(), before.modRevision())),
+                    List.of(
+                            Operation.Delete.of(before.key()),
+                            audit.record(
+                                    caller.name(), "trust.remove", name, describeChange(AccessDetails.NONE, before))));
+        });
+    }
+
+    private static String describeChange(String after, KeyValue before) {
+        return AccessDetails.appendBefore(after, AccessDetails.describe(Records.read(before.value(), TrustRule.class)));
     }
 
     /** Fetches an issuer's keys, and stores them if they have changed. */

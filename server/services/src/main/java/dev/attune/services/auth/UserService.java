@@ -73,7 +73,7 @@ public final class UserService {
      */
     public String create(Principal caller, String name, Role role, Scope scope, Optional<String> chosen) {
         caller.require(Permission.ADMIN);
-        scope.checkNames(reads, caller);
+        scope.checkGrants(reads, caller);
         // The name becomes a segment of a URL path, where . and .. have a meaning.
         if (CallerNames.require(name).codePoints().noneMatch(Character::isLetterOrDigit))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "name: only signs (expected: a letter or digit)");
@@ -81,7 +81,8 @@ public final class UserService {
         reads.requireFeature(ClusterFeature.USERS);
         String password = chosen.orElseGet(hasher::generate);
         UserRecord user = new UserRecord(name, role, scope, hashNew(name, password), audit.millis(), 0);
-        List<Operation> writes = List.of(user.toPut(), audit.record(caller.name(), "user.create", name, role.word()));
+        List<Operation> writes =
+                List.of(user.toPut(), audit.record(caller.name(), "user.create", name, AccessDetails.describe(user)));
         if (!reads.run(new Operation.Txn(List.of(Compare.absent(UserRecord.key(name))), writes, List.of()))
                 .succeeded())
             throw new AttuneException(ErrorCode.ALREADY_EXISTS, "The user " + name + " already exists.");
@@ -91,7 +92,7 @@ public final class UserService {
     /** Replaces the role and the grants of a user, also in the user's current logins. */
     public void update(Principal caller, String name, Role role, Scope scope) {
         caller.require(Permission.ADMIN);
-        scope.checkNames(reads, caller);
+        scope.checkGrants(reads, caller);
         requireValidAccess(role, scope);
         change(name, (user, active) -> {
             List<Operation> writes = new ArrayList<>();
@@ -99,7 +100,11 @@ public final class UserService {
             for (TokenRecord login : active)
                 writes.add(Operation.Put.of(
                         login.key(), login.withAccess(role, scope).value()));
-            writes.add(audit.record(caller.name(), "user.update", user.name(), role.word()));
+            writes.add(audit.record(
+                    caller.name(),
+                    "user.update",
+                    user.name(),
+                    AccessDetails.appendBefore(AccessDetails.describe(role, scope), AccessDetails.describe(user))));
             return writes;
         });
     }
@@ -110,7 +115,11 @@ public final class UserService {
         change(name, (user, active) -> {
             List<Operation> writes = endLogins(active, "");
             writes.add(Operation.Delete.of(UserRecord.key(name)));
-            writes.add(audit.record(caller.name(), "user.delete", user.name(), ""));
+            writes.add(audit.record(
+                    caller.name(),
+                    "user.delete",
+                    user.name(),
+                    AccessDetails.appendBefore(AccessDetails.NONE, AccessDetails.describe(user))));
             return writes;
         });
     }

@@ -6,11 +6,14 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,33 +40,41 @@ public final class SecretReadLog {
 
     /** Records a read whatever the audit settings are. The caller discloses the secrets only after that succeeded. */
     public void record(Principal caller, SecretRead read) {
-        reads.run(toTxn(caller, read, ""));
+        Futures.await(write(caller, read));
+    }
+
+    /** Writes one record for the file that was read, and one for each file from which it has a secret. */
+    private CompletableFuture<?> write(Principal caller, SecretRead read) {
+        return new SecretOriginFinder(reads.async(), read).find().thenCompose(origins -> {
+            List<Operation.Txn> records = new ArrayList<>();
+            origins.forEach((origin, keys) ->
+                    records.add(toTxn(caller, origin, List.copyOf(keys), " (through " + read.file() + ")")));
+            records.add(toTxn(caller, target(read), read.keys(), ""));
+            return CompletableFuture.allOf(
+                    records.stream().map(reads.async()::run).toArray(CompletableFuture<?>[]::new));
+        });
     }
 
     /** Records the read of those secrets of a content that the caller may read, if there are any. */
     public void recordReadable(Principal caller, Coordinate file, FileContent content) {
-        List<String> keys =
-                Secrets.findReadableKeys(file, Objects.requireNonNullElse(content.keys(), Map.of()), caller.rights());
-        if (!keys.isEmpty()) record(caller, new SecretRead(file, content.release(), keys));
+        SecretRead read = SecretRead.of(file, content, caller.rights());
+        if (!read.keys().isEmpty()) record(caller, read);
     }
 
     /** Records that secrets of a file's namesake in another environment are copied into it. Does nothing without keys. */
     public void recordCopy(Principal caller, String from, Coordinate target, List<String> keys) {
         if (keys.isEmpty()) return;
         Coordinate source = new Coordinate(from, target.application(), target.cluster(), target.file());
-        reads.run(toTxn(caller, new SecretRead(source, 0, keys), " (copied to " + target.environment() + ")"));
+        reads.run(toTxn(caller, source.toString(), keys, " (copied to " + target.environment() + ")"));
     }
 
-    private Operation.Txn toTxn(Principal caller, SecretRead read, String purpose) {
-        List<String> keys = read.keys();
+    private Operation.Txn toTxn(Principal caller, String target, List<String> keys, String purpose) {
         String detail = keys.isEmpty()
                 ? "content"
                 : String.join(", ", keys.subList(0, Math.min(keys.size(), KEYS_NAMED_MAX)))
                         + (keys.size() > KEYS_NAMED_MAX ? " and " + (keys.size() - KEYS_NAMED_MAX) + " more" : "");
         return new Operation.Txn(
-                List.of(),
-                List.of(audit.record(caller.name(), "secret.read", target(read), detail + purpose)),
-                List.of());
+                List.of(), List.of(audit.record(caller.name(), "secret.read", target, detail + purpose)), List.of());
     }
 
     /**
@@ -81,11 +92,11 @@ public final class SecretReadLog {
     private void recordOnce(Principal caller, SecretRead read) {
         if (recorded.size() >= REMEMBERED_MAX) recorded.clear();
         String key = caller.tokenId() + " " + caller.name() + " " + target(read) + " "
-                + read.keys().hashCode();
+                + Objects.hash(read.keys(), read.imported());
         long period = audit.millis() / REPEAT_MILLIS;
         Long last = recorded.put(key, period);
         if (last != null && last == period) return;
-        reads.async().run(toTxn(caller, read, "")).whenComplete((done, failure) -> {
+        write(caller, read).whenComplete((done, failure) -> {
             if (failure == null) return;
             recorded.remove(key);
             LOG.warn("event=secret-read-not-audited who=\"{}\" target=\"{}\"", caller.name(), target(read));

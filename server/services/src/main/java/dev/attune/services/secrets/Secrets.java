@@ -318,9 +318,7 @@ public final class Secrets {
         for (FileContent each : update.files()) {
             Coordinate file = new Coordinate(environment, application, each.cluster(), each.file());
             if (findEncrypted(each).stream().noneMatch(value -> hasReadable(file, value, permissions))) continue;
-            Map<String, String> keys = each.keys();
-            reads.add(new SecretRead(
-                    file, each.release(), keys == null ? List.of() : findReadableKeys(file, keys, permissions)));
+            reads.add(SecretRead.of(file, each, permissions));
         }
         return reads;
     }
@@ -467,10 +465,15 @@ public final class Secrets {
                                 + " encrypted it (expected: set the value again as {secret}…)"));
     }
 
-    /** A value of another application came through an import or a reference, and does not name its file. */
     private static boolean mayRead(Coordinate file, MatchResult encrypted, @Nullable FilePermissions permissions) {
-        String application = encrypted.group(2);
-        if (permissions == null) return true;
+        return permissions == null || mayRead(file, encrypted.group(2), permissions);
+    }
+
+    /**
+     * Returns whether the reader of a file gets an application's secret in plaintext. A value of another application came through an
+     * import or a reference, and does not name its file.
+     */
+    public static boolean mayRead(Coordinate file, String application, FilePermissions permissions) {
         return application.equals(file.application())
                 ? permissions.allows(Verb.READ_SECRET, file)
                 : permissions.allows(Verb.READ_SECRET, file.environment(), application, "");

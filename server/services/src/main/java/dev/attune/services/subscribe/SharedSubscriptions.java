@@ -301,9 +301,8 @@ public final class SharedSubscriptions implements SubscriptionService {
                                 resolved.unresolved().isEmpty() ? Set.of() : new TreeSet<>(resolved.unresolved()),
                                 Secrets.isMasked(file, resolved.text(), rights)));
                     }));
-            Map<String, String> values = content.keys();
-            List<String> secret = values == null ? List.of() : Secrets.findReadableKeys(file, values, rights);
-            if (!secret.isEmpty()) revealed.add(new SecretRead(file, content.release(), secret));
+            SecretRead secret = SecretRead.of(file, content, rights);
+            if (!secret.keys().isEmpty()) revealed.add(secret);
             boolean gray = selection.releases().containsKey(file);
             files.add(new EffectiveFiles.EffectiveFile(
                     content, gray, keys, merged.map(contents::listLayers).orElse(List.of())));

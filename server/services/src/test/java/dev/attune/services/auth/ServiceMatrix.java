@@ -86,6 +86,7 @@ public final class ServiceMatrix {
             case "scoped admin" -> EnumSet.complementOf(EnumSet.of(Verb.EMERGENCY));
             case "scoped", "monitor", "elsewhere" -> EnumSet.noneOf(Verb.class);
             case "scoped read-secret" -> EnumSet.of(Verb.READ_SECRET);
+            case "scoped issue-token" -> EnumSet.of(Verb.ISSUE_TOKEN);
             case "scoped report" -> EnumSet.of(Verb.REPORT);
             default -> EnumSet.of(Verb.READ, Verb.parse(caller.substring("scoped ".length())));
         };

@@ -125,6 +125,7 @@ final class ServicesTest {
             "UserService.exists",
             "UserService.hasUsers",
             "TokenService.groups",
+            "TokenService.activity",
             "AccessKeys.signer",
             "TokenService.onChanged",
             "BrowserSessions.follow",
@@ -437,7 +438,10 @@ final class ServicesTest {
         matrix.row("LevelService.read/1", Permission.KNOWN, levels::read);
         matrix.row("LevelService.preview/1", admin, levels::preview);
         matrix.row("LevelService.set/2", admin, by -> levels.set(by, 1));
-        matrix.row("TokenService.revoke/2", admin, ServiceMatrix.run(by -> tokens.revoke(by, "0123456789abcdef")));
+        matrix.row(
+                "TokenService.revoke/2",
+                Permission.ISSUE_TOKENS,
+                ServiceMatrix.run(by -> tokens.revoke(by, "0123456789abcdef")));
         matrix.row(
                 "TokenService.update/4",
                 admin,

@@ -23,6 +23,10 @@ final class UserRows {
         matrix.row("PeopleService.list/1", admin, people::list);
         matrix.row("PeopleService.listHeld/2", admin, by -> people.listHeld(by, "ann"));
         matrix.row("PeopleService.revoke/2", admin, by -> people.revoke(by, "nobody"));
+        matrix.row(
+                "TokenService.listWithActivity/2",
+                Permission.ISSUE_TOKENS,
+                by -> tokens.listWithActivity(by, (token, use) -> token));
         TrustService trust = new TrustService(reads, audit, issuer -> new TrustRule.IssuerKeys("ci", "{}"));
         TrustRule rule = new TrustRule(
                 new TrustRule.Issuer("ci", "", ""),

@@ -56,6 +56,31 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     }
 
     @Test
+    void teamLead_issuesAToken_whichTheReviewLists() throws Exception {
+        String lead =
+                """
+                {"name": "lead", "role": "scoped",
+                 "grants": [{"environment": "dev", "application": "orders", "verbs": ["admin", "issue-token"]}]}""";
+        logIn(api("POST", "tokens", lead).path("token").asText());
+        browser.open("admin");
+        browser.click("Create token");
+        browser.fill("Label", "blue");
+        browser.click("Create token");
+        String token = browser.page().locator("dialog pre").innerText();
+        assertThat(api(token, "GET", "whoami", "").path("name").asText()).isEqualTo("orders/blue");
+        browser.open("admin");
+        browser.sees("issued by lead");
+
+        logIn(server.token());
+        browser.open("admin?tab=review");
+        browser.fill("File", "dev/orders/application.yaml");
+        browser.click("Review access");
+        browser.sees("orders/blue");
+        browser.sees("dev/orders/*:read,read-secret,report");
+        browser.sees("The use of tokens is recorded since");
+    }
+
+    @Test
     void rollbackToken_canOnlyRollBack_untilItIsRevoked() throws Exception {
         browser.open("admin?tab=tokens");
         browser.click("Create token");

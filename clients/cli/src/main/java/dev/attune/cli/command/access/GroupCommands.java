@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code group} commands. A group is a named set of grants. */
 public final class GroupCommands {
     static final String VERBS =
-            "OVERLAY/FILE names the files of one overlay. VERBS are read, read-secret, report, edit, release, approve, rollback, admin, emergency and observe.";
+            "OVERLAY/FILE names the files of one overlay. VERBS are read, read-secret, report, edit, release, approve, rollback, admin, emergency, observe and issue-token.";
 
     static final String KEY_GRANT =
             "Access to the raw keys with a prefix, as in orders/:read or orders/:write. Repeatable.";
@@ -68,6 +68,13 @@ public final class GroupCommands {
 
     static String describe(KeyGrantInfo grant) {
         return "keys " + grant.prefix() + (grant.write() ? ":write" : ":read");
+    }
+
+    static String describe(List<String> groups, List<GrantInfo> grants, List<KeyGrantInfo> keys) {
+        List<String> all = new ArrayList<>(groups);
+        grants.forEach(grant -> all.add(describe(grant)));
+        keys.forEach(grant -> all.add(describe(grant)));
+        return String.join(" ", all);
     }
 
     /** Parses grants on raw keys, written as {@code PREFIX:read} or {@code PREFIX:write}. */

@@ -1,8 +1,11 @@
 package dev.attune.cli.command.access;
 
+import static dev.attune.api.ApiValues.orEmpty;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.access.AccessRequest;
 import dev.attune.api.access.CreatedToken;
+import dev.attune.api.access.TokenActivity;
 import dev.attune.api.access.TokenList;
 import dev.attune.api.access.TokenRequest;
 import dev.attune.cli.api.ApiPath;
@@ -41,7 +44,18 @@ public final class TokenCommands {
         return token;
     }
 
-    @Command(description = "Create a token. The token is printed only once.")
+    /** Returns an empty text for a login, and for a node that does not report the last use. */
+    static String describe(@Nullable TokenActivity activity) {
+        if (activity == null) return "";
+        if (activity.lastUsed() != null) return activity.lastUsed();
+        return activity.unusedSince() == null ? "unknown" : "not since " + activity.unusedSince();
+    }
+
+    @Command(
+            description = {
+                "Create a token. The token is printed only once.",
+                "With the verb issue-token instead of the role admin, name it APPLICATION/LABEL, and give --grant and --days."
+            })
     static final class Create extends BaseCommand {
         @Parameters(
                 index = "0",
@@ -109,13 +123,22 @@ public final class TokenCommands {
         }
     }
 
-    @Command(name = "list", description = "List the tokens, without their secret part.")
+    @Command(name = "list", description = "List the tokens that you manage, with their grants and last use.")
     static final class ListAll extends BaseCommand {
         @Override
         public Integer call() {
             var response = context.client().get(BASE, TokenList.class);
             context.answer(response, tokens -> {
-                var table = Table.of("ID", "NAME", "ROLE", "CREATED", "EXPIRES", "LOGIN");
+                var table = Table.of(
+                        "ID",
+                        "NAME",
+                        "ROLE",
+                        "CREATED",
+                        "EXPIRES",
+                        "LOGIN",
+                        "LAST USED",
+                        "ISSUER",
+                        "GROUPS AND GRANTS");
                 for (var token : tokens.tokens()) {
                     table.row(
                             token.id(),
@@ -123,7 +146,11 @@ public final class TokenCommands {
                             token.role(),
                             TimeFormatter.show(token.created()),
                             token.expires() != null ? TimeFormatter.show(token.expires()) : "",
-                            token.login() != null ? token.login() : "");
+                            token.login() != null ? token.login() : "",
+                            describe(token.activity()),
+                            orEmpty(token.issuer()),
+                            GroupCommands.describe(
+                                    orEmpty(token.groups()), orEmpty(token.grants()), orEmpty(token.keys())));
                 }
                 return context.show(table);
             });

@@ -132,17 +132,10 @@ public final class UserCommands {
                             user.role(),
                             Objects.requireNonNullElse(user.source(), "local"),
                             user.lastLogin() == null ? "never" : TimeFormatter.show(user.lastLogin()),
-                            describeGrants(user));
+                            GroupCommands.describe(user.groups(), user.grants(), orEmpty(user.keys())));
                 return context.show(table);
             });
             return 0;
-        }
-
-        private static String describeGrants(UserInfo user) {
-            List<String> all = new ArrayList<>(user.groups());
-            user.grants().forEach(grant -> all.add(GroupCommands.describe(grant)));
-            orEmpty(user.keys()).forEach(grant -> all.add(GroupCommands.describe(grant)));
-            return String.join(" ", all);
         }
     }
 
@@ -191,24 +184,33 @@ public final class UserCommands {
                 context.answer(context.client().call(request, RevokedAccess.class), this::describe);
             } catch (AttuneException e) {
                 // A person whose logins have expired holds nothing, but may have created tokens.
-                if (e.code() == ErrorCode.NOT_FOUND) reportCreatedTokens();
+                if (e.code() == ErrorCode.NOT_FOUND) reportCreated();
                 throw e;
             }
-            reportCreatedTokens();
+            reportCreated();
             return 0;
         }
 
-        /** Services may use these tokens, so they are not revoked. */
-        private void reportCreatedTokens() {
+        /** Others may use the tokens and users that the person created, so they are not revoked. */
+        private void reportCreated() {
             try {
-                Set<String> created = findCreatedTokenIds();
+                Set<String> created = findCreations();
+                for (UserInfo each :
+                        context.client().get(BASE, UserList.class).body().users())
+                    if (created.contains("user.create " + each.name()))
+                        context.terminal()
+                                .say("warning: " + name + " created the user " + each.name() + " (" + each.role()
+                                        + "), and may know its password. To replace it: attune user reset-password "
+                                        + each.name());
                 for (TokenInfo each : context.client()
                         .get(ApiPath.of("tokens"), TokenList.class)
                         .body()
                         .tokens()) {
                     boolean valid = each.expires() == null
                             || Instant.parse(each.expires()).isAfter(Instant.now());
-                    if (valid && created.contains(each.id()))
+                    if (valid
+                            && (created.contains("token.create " + each.id())
+                                    || CallerNames.isSame(orEmpty(each.issuer()), name)))
                         context.terminal()
                                 .say("warning: " + name + " created the token " + each.name() + " (" + each.role()
                                         + "), which is still valid. To revoke it: attune token revoke " + each.id());
@@ -219,7 +221,8 @@ public final class UserCommands {
             }
         }
 
-        private Set<String> findCreatedTokenIds() {
+        /** Returns each action of the person that created something, followed by its id or name. */
+        private Set<String> findCreations() {
             Set<String> ids = new HashSet<>();
             ApiPath path = ApiPath.of("audit").query("who", name).query("limit", 500);
             Long before = 0L;
@@ -228,8 +231,8 @@ public final class UserCommands {
                         .get(path.query("before", before), AuditPage.class)
                         .body();
                 for (AuditPage.Entry each : page.records())
-                    if (each.action().equals("token.create") && CallerNames.isSame(each.who(), name))
-                        ids.add(each.target().split(" ", -1)[0]);
+                    if (each.action().endsWith(".create") && CallerNames.isSame(each.who(), name))
+                        ids.add(each.action() + " " + each.target().split(" ", -1)[0]);
                 before = page.before();
             }
             return ids;

@@ -20,7 +20,9 @@ import dev.attune.model.ErrorCode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
@@ -31,6 +33,8 @@ import picocli.CommandLine.Command;
             "Checks the nodes, backups, tokens, refused clients, channels, rollouts and background tasks. Exits with code 1 if it finds a problem. If the command only gives advice, it exits with code 0."
         })
 final class DoctorCommand extends BaseCommand {
+    private static final int TOKENS_SHOWN_MAX = 5;
+
     @Override
     public Integer call() {
         ApiClient client = context.client();
@@ -59,8 +63,13 @@ final class DoctorCommand extends BaseCommand {
         return !finding.failsDoctor() && finding.severity().equals(Finding.Severity.PROBLEM.word());
     }
 
-    /** Adjacent findings share their remedy. */
-    private static Table toTable(List<ProblemList.Entry> findings) {
+    /** Adjacent findings share their remedy. Of many expiring tokens, only the first are named. */
+    private static Table toTable(List<ProblemList.Entry> all) {
+        Map<String, Integer> tokensBySeverity = new LinkedHashMap<>();
+        List<ProblemList.Entry> findings = new ArrayList<>();
+        for (ProblemList.Entry each : all)
+            if (!each.code().equals("token-expires")
+                    || tokensBySeverity.merge(each.severity(), 1, Integer::sum) <= TOKENS_SHOWN_MAX) findings.add(each);
         Table table = Table.of("KIND", "FINDING");
         for (int i = 0; i < findings.size(); i++) {
             ProblemList.Entry each = findings.get(i);
@@ -74,6 +83,13 @@ final class DoctorCommand extends BaseCommand {
             if (i + 1 == findings.size() || !findings.get(i + 1).next().equals(each.next()))
                 table.row("  to do", each.next());
         }
+        tokensBySeverity.forEach((severity, count) -> {
+            if (count > TOKENS_SHOWN_MAX)
+                table.row(
+                        severity,
+                        "More tokens expire soon: " + (count - TOKENS_SHOWN_MAX)
+                                + ". List them with -o json, or: attune token list");
+        });
         return table;
     }
 

@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
 /** Fills a node with 900 days of a company's work. Each tenth of the full size has 3 teams, 40 applications and about 10,000 releases. */
 final class LargeInstallation {
     static final int DAYS = 900;
-    static final int PERIODS = 48;
 
+    private static final int PERIODS = 48;
     private static final List<String> ENVIRONMENTS = List.of("dev", "test", "staging", "prod");
     private static final List<String> TEAMS =
             split("pay cart search ship stock user risk mail ads tax price media crm data edge"

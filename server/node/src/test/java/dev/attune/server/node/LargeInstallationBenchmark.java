@@ -66,10 +66,13 @@ final class LargeInstallationBenchmark {
         return medians;
     }
 
-    /** Counts all threads, so the client and the node's background work are included. */
+    /** Counts the threads that serve requests, because background tasks run at any time. */
     private static double measureMegabytes(LargeInstallation installation, String path) throws IOException {
         Map<Long, Long> before = readAllocatedBytes();
-        installation.get(path);
+        JsonNode page = installation.get(path);
+        // The pages of a history end early until the node has indexed its audit log.
+        while (page.has("writes") && page.has("before"))
+            page = installation.get(path + "&before=" + page.get("before"));
         return readAllocatedBytes().entrySet().stream()
                         .mapToLong(each -> Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L)))
                         .sum()
@@ -78,8 +81,9 @@ final class LargeInstallationBenchmark {
 
     private static Map<Long, Long> readAllocatedBytes() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        return Arrays.stream(threads.getAllThreadIds())
-                .boxed()
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(each -> each.getName().matches("attune-(request|read|work).*|.*eventloop.*"))
+                .map(Thread::getId)
                 .collect(Collectors.toMap(id -> id, id -> threads.getThreadAllocatedBytes(id)));
     }
 

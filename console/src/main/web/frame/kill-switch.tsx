@@ -13,8 +13,8 @@ import { t } from "../i18n/words";
 const usePauses = () => useLive<{ off: TuningPause[] }>(api`tune/kill-switch`, {}, 10);
 
 /** Pauses all tuning policies, with two clicks from every page. */
-export function KillSwitch() {
-  const paused = Boolean(usePauses().value?.off.length);
+export function KillSwitch({ env }: { env: string }) {
+  const paused = usePauses().value?.off.some(({ at }) => at === "cluster" || at === env);
   return (
     <Button
       kind={paused ? "danger" : "plain"}

@@ -38,7 +38,7 @@ export function Sidebar({ env, here, open }: { env: string; here: Here; open: bo
           </ul>
         </div>
       ))}
-      <KillSwitch />
+      <KillSwitch env={env} />
     </nav>
   );
 }

@@ -13,15 +13,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * With {@code --check}, it exits with code 0 if each step had its outcome. Otherwise everything stays up until Ctrl-C.
  */
 public final class Demo {
-    private static final String USAGE = "usage: attune demo [--check] [--consensus raft|paxos]";
+    private static final String USAGE = "usage: attune demo [--check] [--no-tour] [--consensus raft|paxos]";
     private static final List<String> ENGINES = List.of("raft", "paxos");
 
     private final DemoWorld world;
+    private final DemoApi api;
     private final DemoTimeouts timeouts = new DemoTimeouts();
     private final Transcript transcript = new Transcript(System.out, Boolean.getBoolean("attune.interactive"));
 
     private Demo(DemoWorld world) {
         this.world = world;
+        this.api = new DemoApi(world.nodes(), world.token());
     }
 
     /** Runs the story. */
@@ -29,11 +31,13 @@ public final class Demo {
         if (List.of(arguments).contains("--help") || List.of(arguments).contains("-h")) {
             System.out.println(USAGE
                     + "\nStarts three nodes and sample services, and shows what Attune does with them."
-                    + "\nWith --check it then exits: with code 0 if every step worked, else with 1.");
+                    + "\nWith --check it then exits: with code 0 if every step worked, else with 1."
+                    + "\nWith --no-tour it only starts them, for the guides to the console and to rollouts.");
             return;
         }
         var rest = new ArrayList<>(List.of(arguments));
         boolean check = rest.remove("--check");
+        boolean tour = !rest.remove("--no-tour");
         String engine = "raft";
         if (rest.size() == 2 && rest.get(0).equals("--consensus")) {
             engine = rest.get(1);
@@ -43,10 +47,10 @@ public final class Demo {
             System.err.println(USAGE);
             System.exit(2);
         }
-        System.exit(run(check, engine));
+        System.exit(run(check, tour, engine));
     }
 
-    private static int run(boolean check, String engine) throws IOException, InterruptedException {
+    private static int run(boolean check, boolean tour, String engine) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         DemoWorld world = DemoWorld.start(engine);
         // Also on Ctrl-C: nothing is left behind.
@@ -61,7 +65,7 @@ public final class Demo {
                         "demo-cleanup"));
         try {
             var demo = new Demo(world);
-            demo.show(begun);
+            demo.show(begun, tour);
             toldAll.set(true);
             if (!check) demo.stayUp();
             return 0;
@@ -74,8 +78,7 @@ public final class Demo {
         }
     }
 
-    private void show(long begun) throws IOException, InterruptedException {
-        var api = new DemoApi(world.nodes(), world.token());
+    private void show(long begun, boolean tour) throws IOException, InterruptedException {
         var shell = new DemoShell(world, transcript, timeouts);
         transcript.printHeading("Start three nodes, store a file, and start three instances of a Spring Boot service");
         shell.await("the cluster", () -> {
@@ -93,6 +96,7 @@ public final class Demo {
             shell.await(each.id() + " to load the file", () -> !each.releases().isEmpty());
         transcript.printComment("orders-1, orders-2 and orders-3 are up, and get requests from now on.");
         timeouts.started(Duration.ofNanos(System.nanoTime() - begun));
+        if (!tour) return;
 
         new ReleaseStory(world, api, shell, transcript).show();
         new TuningStory(world, api, shell, transcript).show();
@@ -100,16 +104,22 @@ public final class Demo {
         say("\n✓ Done in " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) + " s.");
     }
 
-    private void stayUp() throws InterruptedException {
-        say("\nEverything stays up until Ctrl-C. Try it from another terminal:");
+    private void stayUp() throws IOException, InterruptedException {
+        say("\nEverything stays up until Ctrl-C.");
+        say("Console: " + world.nodes().get(0).endpoint() + "/console/");
+        say("Token of ann (administrator): " + api.createToken("ann", "admin"));
+        say("Token of bob (publisher): " + api.createToken("bob", "publisher"));
+        say("Try it from another terminal:");
         say("  export PATH=" + Transcript.quote(System.getProperty("attune.home") + "/bin") + ":$PATH");
         say("  export ATTUNE_ENDPOINTS=" + world.endpointList());
         say("  export ATTUNE_TOKEN_FILE=" + world.tokenFile());
-        say("  attune console");
         say("  attune instances demo/orders");
         say("  attune set " + DemoWorld.ADDRESS + " prices.discount-percent 42");
         say("Logs: " + world.folder());
-        new CountDownLatch(1).await();
+        while (true) {
+            for (ServiceInstance each : world.instances()) each.keepServing();
+            TimeUnit.SECONDS.sleep(1);
+        }
     }
 
     private static void say(String line) {

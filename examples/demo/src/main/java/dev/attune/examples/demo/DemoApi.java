@@ -40,8 +40,8 @@ final class DemoApi {
         }
     }
 
-    String createReaderToken() throws IOException, InterruptedException {
-        return client.json("POST", "/api/v1/tokens", "{\"name\":\"clients\",\"role\":\"reader\"}")
+    String createToken(String name, String role) throws IOException, InterruptedException {
+        return client.json("POST", "/api/v1/tokens", "{\"name\":\"%s\",\"role\":\"%s\"}".formatted(name, role))
                 .path("token")
                 .asText();
     }

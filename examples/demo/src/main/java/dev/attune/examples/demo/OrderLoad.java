@@ -16,6 +16,7 @@ final class OrderLoad implements AutoCloseable {
     private final AtomicLong orders = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile boolean ended;
+    private volatile boolean deliveries;
 
     /** How many orders were made, and how many of them could not be priced. */
     record Progress(long orders, long failures) {}
@@ -40,6 +41,7 @@ final class OrderLoad implements AutoCloseable {
                 orders.incrementAndGet();
                 // The demonstration is about this number: it has to stay 0 whatever happens to the centre.
                 if (!priced) failures.incrementAndGet();
+                if (deliveries) requestDelivery();
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
         } catch (InterruptedException e) {
@@ -53,6 +55,19 @@ final class OrderLoad implements AutoCloseable {
             return answer.statusCode() == 200 && answer.body().matches("[0-9.]+ [A-Z]{3}");
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    /** Also requests a delivery price after each order. The key {@code carrier.failing} makes those requests fail. */
+    void includeDeliveries() {
+        deliveries = true;
+    }
+
+    private void requestDelivery() throws InterruptedException {
+        try {
+            service.send("GET", "/delivery?postcode=10115", "");
+        } catch (IOException ignored) {
+            // The instance is restarting. Only its own metrics count these requests.
         }
     }
 

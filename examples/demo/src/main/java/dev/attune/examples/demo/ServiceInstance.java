@@ -17,6 +17,7 @@ final class ServiceInstance implements AutoCloseable {
     private final Path output;
     private int restarts;
     private int port;
+    private boolean closed;
     private @Nullable OrderLoad load;
 
     private ServiceInstance(String id, ProcessLauncher launcher, Path output) throws IOException {
@@ -57,13 +58,23 @@ final class ServiceInstance implements AutoCloseable {
     }
 
     /** Starts the process again if it has exited, as a supervisor would. */
-    void supervise() throws IOException {
-        if (process.isAlive()) return;
+    synchronized void supervise() throws IOException {
+        if (closed || process.isAlive()) return;
         if (load != null) load.close();
+        load = null;
+        port = 0;
         restarts++;
         process = launcher.output(output.resolveSibling(id + "-" + restarts + ".out"))
                 .start();
         process.forEachLine(this::heard);
+    }
+
+    /** Keeps the instance running and under load, so that a user can try restarts and guards. Call it periodically. */
+    synchronized void keepServing() throws IOException {
+        supervise();
+        if (closed || port == 0) return;
+        if (load == null) load = OrderLoad.start(id, port);
+        load.includeDeliveries();
     }
 
     int restarts() {
@@ -106,7 +117,10 @@ final class ServiceInstance implements AutoCloseable {
 
     @Override
     public void close() {
-        if (load != null) load.close();
+        synchronized (this) {
+            closed = true;
+            if (load != null) load.close();
+        }
         process.kill();
     }
 }

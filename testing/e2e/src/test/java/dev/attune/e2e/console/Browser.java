@@ -293,7 +293,9 @@ final class Browser implements AutoCloseable {
     }
 
     void picture(Path file) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(file));
+        Locator dialog = page.locator("dialog[open]");
+        if (dialog.count() == 1) dialog.screenshot(new Locator.ScreenshotOptions().setPath(file));
+        else page.screenshot(new Page.ScreenshotOptions().setPath(file));
     }
 
     @Override

@@ -116,6 +116,27 @@ class ConsoleLoadingIT extends ConsoleFixture {
     }
 
     @Test
+    @Order(3)
+    void adviceAboutAnApplication_appearsOnlyOnItsPage() throws Exception {
+        api("PUT", "envs/dev/apps/cart/files/application.yaml", "pool: 10\n");
+        api("PUT", "envs/dev/apps/orders/files/application.yaml", "pool: 10\n");
+        api(
+                "PUT",
+                "envs/dev/apps/orders/files/careful.policy",
+                """
+                kind: RolloutPolicy
+                metadata: {name: careful, app: orders}
+                spec: {match: {keys: [misspelt]}, stages: [1, 100%]}
+                """);
+        browser.open("envs/dev/apps/orders");
+        browser.sees("misspelt");
+
+        browser.open("envs/dev/apps/cart");
+        browser.holds(LOADED);
+        assertThat(browser.text()).doesNotContain("misspelt");
+    }
+
+    @Test
     @Order(4) // The browser keeps the virtual clock.
     void refreshThatHangs_isReported_alsoInADialog() {
         browser.page().clock().install();

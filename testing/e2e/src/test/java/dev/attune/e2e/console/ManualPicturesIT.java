@@ -105,7 +105,6 @@ class ManualPicturesIT {
         browser.press("Enter");
         for (String text : List.of("Affects 20 instances", "Restart needed on 20", "1500ms Not released"))
             browser.sees(text);
-        take(browser, "file");
         // The whole dialog must be visible for the accessibility check.
         browser.page().setViewportSize(1440, 1400);
         browser.click("Review and release");
@@ -172,7 +171,8 @@ class ManualPicturesIT {
         return findings;
     }
 
-    private static void take(Browser browser, String name) {
+    /** Takes a picture of the open dialog, or else of the window. */
+    static void take(Browser browser, String name) {
         browser.holds(LOADED);
         browser.picture(FOLDER.resolve(name + ".png"));
         if (UPDATE) browser.picture(MANUAL.resolve(name + ".png"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the commands and policies of the tuning guide as they are written, and checks their effect in the running service.
- * It prints the output that tuning.md and rollouts.md show.
+ * It prints the output that tuning.md shows.
  */
 @Needs({"prometheus", "pg_lsclusters --no-header"})
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

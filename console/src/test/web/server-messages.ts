@@ -37,6 +37,10 @@ test("messages that are composed of others are translated in all parts", () => {
 test("names, users' text and unknown messages stay as they are", () => {
   equal(toChinese("There is no file unknown."), "文件 unknown 不存在。");
   equal(toChinese("aborted by ana: no data; the goal is met"), "中止（操作人：ana）：no data; the goal is met");
+  equal(
+    toChinese("shop-1 rejected the release: a.yaml: log is invalid"),
+    "shop-1 拒绝了此版本：a.yaml: log is invalid",
+  );
   for (const unknown of [
     "the pool is too small for this load, or closed by its owner.",
     "a: b; c, ".repeat(400),

@@ -17,6 +17,18 @@ test("the warning of any write is shown as text, and that of a preview is not", 
   match(render(<ToastHost />), /&lt;b> matches nothing/);
 });
 
+test("a warning without a code gets its own line, unless a dry run has received it", async (context) => {
+  const headers = { "Attune-Warning": "self-approved" };
+  context.mock.method(globalThis, "fetch", () => Promise.resolve(new Response("{}", { headers })));
+
+  let previewed = "";
+  await call("POST", "/promote", { onPreview: (warnings) => (previewed = warnings.join()) });
+  match(previewed, /self-approved/);
+  doesNotMatch(render(<ToastHost />), /self-approved/);
+  await call("POST", "/approve");
+  match(render(<ToastHost />), /class="block">self-approved</);
+});
+
 test("an accepted vote with a warning does not look clean", () => {
   const vote = { outcome: "accepted", summary: "accepted", gaps: [] };
   match(render(<Forecast vote={vote} />), /data-tone="done"/);

@@ -235,6 +235,8 @@ export interface components {
             outdated?: boolean;
             /** @description The author of the rollback that has undone it; otherwise absent. */
             undoneBy?: string;
+            /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
+            failure?: string;
         };
         ChangeInfo: {
             id: string;
@@ -252,6 +254,8 @@ export interface components {
             outdated?: boolean;
             /** @description The author of the rollback that has undone it; otherwise absent. */
             undoneBy?: string;
+            /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
+            failure?: string;
         };
         ChangeInfoEdit: {
             application: string;
@@ -1065,6 +1069,10 @@ export interface components {
             /** Format: int32 */
             size: number;
         };
+        FileRollbackPlan: {
+            /** @description Why it takes an approval or an emergency; absent if it does not. */
+            restriction?: string;
+        };
         FileSettingsRequest: {
             public?: boolean;
             owner?: string;
@@ -1833,6 +1841,8 @@ export interface components {
             outdated?: boolean;
             /** @description The author of the rollback that has undone it; otherwise absent. */
             undoneBy?: string;
+            /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
+            failure?: string;
         };
         OverviewResponseRejectedRelease: {
             environment: string;
@@ -2120,6 +2130,10 @@ export interface components {
             copySecrets?: boolean;
             /** @description The keys whose emergency release may be undone; * for all. */
             undoEmergency?: string[];
+            /** @description When to release the approved change, as in 2026-12-24T18:00:00Z. */
+            releaseAt?: string;
+            /** @description The users whose review is requested. */
+            reviewers?: string[];
         };
         PromoteResponse: {
             /** @description unchanged, planned, draft, pending-approval, approved, rollout-started or released. */
@@ -3182,6 +3196,7 @@ export type FileNamePage = components['schemas']['FileNamePage'];
 export type FileNamePageEntry = components['schemas']['FileNamePageEntry'];
 export type FileProblem = components['schemas']['FileProblem'];
 export type FileResponse = components['schemas']['FileResponse'];
+export type FileRollbackPlan = components['schemas']['FileRollbackPlan'];
 export type FileSettingsRequest = components['schemas']['FileSettingsRequest'];
 export type FileSettingsResponse = components['schemas']['FileSettingsResponse'];
 export type FileSource = components['schemas']['FileSource'];

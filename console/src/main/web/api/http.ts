@@ -42,8 +42,10 @@ export interface RequestOptions {
   token?: string;
   /** Returns the response as a `Uint8Array` instead of parsing it. */
   raw?: boolean;
-  /** Receives the warnings of a successful response. */
+  /** Receives the warning without a code of a successful response, which is then not added to `writeWarnings`. */
   onWarning?: (warning: string) => void;
+  /** Marks a request that stores nothing, and receives all its warnings. */
+  onPreview?: (warnings: string[]) => void;
 }
 
 /** A path of the API, each value in it encoded. */
@@ -68,15 +70,23 @@ const WITHOUT_EFFECT = /\/(check|dry-run|draft\/\w+|flags\/evaluate|tune\/backte
 /** The warnings of writes, until the user dismisses them. */
 export const writeWarnings = new Store<string[]>([]);
 
-function addWarnings(header: string): void {
-  let messages: string[];
+function parseWarnings(header: string): string[] {
   try {
-    messages = (JSON.parse(header) as components["schemas"]["CodedWarning"][]).map(({ message }) => message);
+    return (JSON.parse(header) as components["schemas"]["CodedWarning"][]).map(({ message }) => message);
   } catch {
     // A header that a proxy has truncated must not make a committed write look failed.
-    messages = [header];
+    return [header];
   }
-  writeWarnings.set([...new Set([...writeWarnings.value, ...messages])]);
+}
+
+function reportWarnings(headers: Headers, isWrite: boolean, { onWarning, onPreview }: RequestOptions): void {
+  const warnings = parseWarnings(headers.get("Attune-Coded-Warnings") ?? "[]");
+  const plain = headers.get("Attune-Warning");
+  if (plain && onWarning) onWarning(plain);
+  else if (plain) warnings.push(plain);
+  onPreview?.(warnings);
+  // A check repeats while the user types. The vote and the write itself have the same warnings.
+  if (isWrite && warnings.length > 0) writeWarnings.set([...new Set([...writeWarnings.value, ...warnings])]);
 }
 
 /** The responses that each live reader has requested, by the reader's signal and then by URL. */
@@ -119,7 +129,8 @@ export async function call<T>(method: string, path: string, options: RequestOpti
   if (options.token) headers["Authorization"] = `Bearer ${options.token}`;
   const text = typeof options.body === "string" || options.body instanceof Uint8Array;
   if (options.body !== undefined) headers["Content-Type"] = text ? "text/plain; charset=utf-8" : "application/json";
-  const lost = method === "GET" || WITHOUT_EFFECT.test(path) ? "UNREACHABLE" : "OUTCOME_UNKNOWN";
+  const isWrite = method !== "GET" && !WITHOUT_EFFECT.test(path) && !options.onPreview;
+  const lost = isWrite ? "OUTCOME_UNKNOWN" : "UNREACHABLE";
   let answer: Response;
   try {
     answer = await fetch(withQuery(path, options.query), {
@@ -134,11 +145,7 @@ export async function call<T>(method: string, path: string, options: RequestOpti
   }
 
   if (!answer.ok) throw await problem(answer, lost);
-  const warning = answer.headers.get("Attune-Warning");
-  if (warning) options.onWarning?.(warning);
-  const coded = answer.headers.get("Attune-Coded-Warnings");
-  // A preview repeats while the user types. The vote and the write itself have the same warnings.
-  if (coded && method !== "GET" && !WITHOUT_EFFECT.test(path)) addWarnings(coded);
+  reportWarnings(answer.headers, isWrite, options);
   if (options.raw) return new Uint8Array(await answer.arrayBuffer()) as T;
   const body = await answer.text();
   const rollout = answer.headers.get("Attune-Rollout");

@@ -546,9 +546,10 @@ export const en = {
   advanced: "Advanced",
   released: "Released.",
   skipVote: "Do not ask the instances first",
-  emergencyHelp: "Releases now, past approvals and freezes. The note is the reason, which is audited and announced.",
-  oldRollbackHelp: "This undoes more than the last release, so it needs approval.",
-  overruleHelp: "This undoes somebody else's rollback or emergency release, so it needs approval.",
+  pipelineOverwrites: (file: string, source: string) =>
+    `The next "attune apply" from ${source} overwrites this edit of ${file}. To keep it, commit it there too, or make an emergency release.`,
+  emergencyHelp:
+    "Releases now, past approvals, freezes and rollout stages. Pipelines do not undo it. The note is the reason, which is audited and announced.",
   rollBackToBefore: "Roll back to before this",
   rollBackFiles: (count: number) => (count > 1 ? `Roll back ${count} files` : "Roll back"),
   rollbackSince: (time: string) => `This undoes the releases since ${time} in one write.`,
@@ -681,6 +682,15 @@ export const en = {
   notCopied: (keys: string) => `Not copied: ${keys}`,
   promotedFrom: (env: string) => `Promote from ${env}`,
   promoteKeys: (count: number, env: string) => `Promote ${many(count, "key")} to ${env}`,
+  promoteFiles: (count: number, env: string) => `Promote ${many(count, "file")} to ${env}`,
+  promotionProtected: "This undoes an emergency release or a rollback, or repeats a stopped edit.",
+  overrideProtection: "Promote these values anyway",
+  obsoletePromotion: (rollout: number) =>
+    `Rollout ${rollout} has values that the source has changed since. A new promotion stops it.`,
+  runningPromotion: (rollout: number) => `Rollout ${rollout} is already releasing values of the source.`,
+  planOutdated: "A file has changed since this plan was made.",
+  releasesIfApproved: "If the same request is approved already and you may release it, this releases it.",
+  planAgain: "Review the new plan",
   notPromoted: (keys: string) => `Not promoted: ${keys}`,
   partOfList: (lists: string) =>
     `You selected only part of the list ${lists}. Elements are copied by position, so check the result.`,
@@ -895,6 +905,15 @@ export const en = {
     RESTARTING: "Restarting",
   },
   restarts: "Restarts",
+  restartAction: "Restart instances",
+  needsRestart: (app: string, keys: string) => `${app} needs a restart to use the released value of ${keys}.`,
+  mayNeedRestart: (app: string, keys: string) => `${app} may need a restart to use the released value of ${keys}.`,
+  restartEffect: (count: number, names: string) =>
+    `Restarts ${many(count, "instance")} in turn, and stops at the first failure: ${names}`,
+  restartAll: "Include the instances that report no need for a restart",
+  notRestartable: (count: number) =>
+    `${many(count, "instance")} did not opt in to restarts. Use your deployment tool instead.`,
+  nothingToRestart: "No instance can be restarted.",
   restartInstances: "Restart instances on which a changed key is not live",
   restartHelp:
     "One at a time, and only instances that have opted in. If one does not start, the release is rolled back.",

@@ -12,6 +12,7 @@ import { RolloutTable } from "../components/rollouts";
 import { RollbackDialog } from "../release/rollback-dialog";
 import { exportPath } from "../transfer/archive";
 import { CloneDialog } from "../transfer/import";
+import { RestartButton, RestartNotices } from "../components/restarts";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
 import { FormDialog, confirmAction, openDialog } from "../ui/dialog";
@@ -52,6 +53,7 @@ export function ApplicationPage({ env, app, query }: { env: string; app: string;
       <CompareButton env={env} scope={{ application: app }} />
       <CreateButtons env={env} app={app} />
       <Menu>
+        <RestartButton env={env} app={app} />
         <Button icon="history" label={t.timeline} href={at.story(env, app)} />
         <Button
           icon="edit"
@@ -97,6 +99,7 @@ export function ApplicationPage({ env, app, query }: { env: string; app: string;
       />
       <FreezeNotice env={env} />
       <ProblemNotices env={env} about={[{ application: app }]} withAdvice />
+      <RestartNotices env={env} app={app} />
       <UnreachableNotices of={instances.value} />
       {tab === "files" && (
         <Card>

@@ -51,7 +51,7 @@ function createSalt(): string {
   return [...crypto.getRandomValues(new Uint8Array(8))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-function usePreview(file: Coordinate, name: string, body: GrayRuleRequest): Live<CanaryPreview> {
+function useMatches(file: Coordinate, name: string, body: GrayRuleRequest): Live<CanaryPreview> {
   return useReading(
     name ? JSON.stringify([name, body]) : undefined,
     async (signal) => {
@@ -95,7 +95,7 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
     labels: Object.fromEntries(labels.map((label) => [label.name.trim(), label.value.trim()])),
   };
   const request = { ...audience, salt };
-  const preview = usePreview(file, name, request);
+  const preview = useMatches(file, name, request);
   const needsApproval =
     countApprovals(useEnvironment(file.environment), [file]) > 0 &&
     !(rule && !draft && onlyLowersShare(rule, audience));
@@ -124,6 +124,7 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
       title={rule ? t.editNamed(rule.name) : t.newRule}
       action={needsApproval ? t.requestApproval : rule ? t.save : t.startCanary}
       blocked={draft && draft.base.release !== stable && t.mergeFirst}
+      hint={preview.value?.selected === 0 && t.canarySelectsNone}
       onSubmit={submit}
     >
       {rule && available && (

@@ -16,7 +16,8 @@ interface Props {
   /** The user's own drafts, which are never replaced. */
   own: Draft[];
   selected: Draft[];
-  onSelect: (drafts: Draft[]) => void;
+  /** Absent if the release cannot take further files. */
+  onSelect?: (drafts: Draft[]) => void;
 }
 
 /** Names the overlays and canary rules that a draft misses, and offers to add the overlays to its release. */
@@ -47,7 +48,7 @@ export function MissedVersions({ draft, missed, own, selected, onSelect }: Props
           </Notice>
         ))}
       {problem && <ErrorNotice problem={problem} />}
-      {copies && copies.length > 0 && (
+      {onSelect && copies && copies.length > 0 && (
         <Checkbox checked={included} onChange={() => onSelect(included ? rest : [...rest, ...copies])}>
           {t.includeOverlays(offered.map(({ cluster }) => cluster).join(", "))}
         </Checkbox>

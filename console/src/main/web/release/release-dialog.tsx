@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../api/estate";
 import { fileLabel } from "../api/files";
@@ -27,8 +28,17 @@ import { checkDraft } from "./editing";
 import { MissedVersions } from "./missed-versions";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
-import { submitDrafts, toFileEdit } from "./submit";
-import { EmergencyField } from "./emergency";
+import { submitDrafts, toFileEdit, type Route } from "./submit";
+import { EmergencyField, OverwriteNotice } from "./emergency";
+
+/** An operation that the server has planned and will carry out. The drafts only show its result. */
+interface PlannedOperation {
+  notices: ComponentChildren;
+  blocked: string | false;
+  /** Returns the address of the result. */
+  submit: (message: string, plan: Plan, route: Route) => Promise<string>;
+  planAgain: () => Promise<void>;
+}
 
 interface Props {
   drafts: Draft[];
@@ -36,6 +46,7 @@ interface Props {
   /** The note to use if the user writes none. */
   defaultNote?: string;
   warning?: string;
+  operation?: PlannedOperation;
   /** The page to open instead of the rollout's, if the release starts now. */
   nextPage?: string;
   /** The page that shows the first file, if that is not the file's own page. */
@@ -45,14 +56,23 @@ interface Props {
 }
 
 /** Shows the diffs of drafts in one environment, and releases them together or requests their approval. */
-export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, nextPage, filePage, withSetup }: Props) {
+export function ReleaseDialog({
+  drafts,
+  note = "",
+  defaultNote = "",
+  warning,
+  operation,
+  nextPage,
+  filePage,
+  withSetup,
+}: Props) {
   const {
     file: { environment: env },
     change,
   } = drafts[0]!;
   const others = useDrafts().filter(
     ({ file, rule }) =>
-      file.environment === env && !rule && !drafts.some((draft) => at.file(draft.file) === at.file(file)),
+      !operation && file.environment === env && !rule && !drafts.some((draft) => at.file(draft.file) === at.file(file)),
   );
   const [selected, setSelected] = useState(() => [
     ...drafts,
@@ -75,6 +95,7 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
   const [shown, more] = usePortion(selected, 10);
   const [emergency, setEmergency] = useState(false);
   const [refused, setRefused] = useState(false);
+  const [conflicted, setConflicted] = useState(false);
   const known = countApprovals(useEnvironment(env), files);
   const required = checks.value?.reduce((most, check) => Math.max(most, check?.approvals ?? known), 0) ?? known;
   const approvals = emergency ? 0 : required;
@@ -88,7 +109,8 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
   };
   const findObstacle = () => {
     if (!checks.value || (change && !revised)) return t.notChecked;
-    if (outdated) return t.mergeFirst;
+    if (outdated) return operation ? t.planOutdated : t.mergeFirst;
+    if (operation?.blocked) return operation.blocked;
     // The server validates several files together on submit, because they may depend on each other.
     if (selected.length === 1 && checks.value[0]?.valid === false) return t.fixErrors;
     if (approvals > 0) return undefined;
@@ -97,9 +119,11 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
   };
   const submit = async (values: FormValues) => {
     const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
-    const release = () => submitDrafts(env, selected, values.text("note") || defaultNote, plan, route);
+    const message = values.text("note") || defaultNote;
+    const release = () => operation?.submit(message, plan, route) ?? submitDrafts(env, selected, message, plan, route);
     const result = await (withSetup ? withSetup(release) : release()).catch((failure: unknown) => {
       setRefused(true);
+      setConflicted(toProblem(failure).code === "CONFLICT");
       // A new list is checked again, which finds the outdated draft.
       if (toProblem(failure).code === "CONFLICT") setSelected([...selected]);
       throw failure;
@@ -119,7 +143,13 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
       onSubmit={submit}
     >
       {warning && <Notice tone="warning">{warning}</Notice>}
-      {outdated && (
+      {operation?.notices}
+      {operation && (outdated || conflicted) && (
+        <Notice tone="warning" action={<Button label={t.planAgain} onClick={operation.planAgain} />}>
+          {t.planOutdated}
+        </Notice>
+      )}
+      {outdated && !operation && (
         <Notice tone="warning" action={<Button label={t.openEditor} onClick={() => openForMerge(outdated)} />}>
           {fileLabel(outdated.file)}: {t.mergeFirst}
         </Notice>
@@ -144,7 +174,7 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
               missed={missed}
               own={[...drafts, ...others]}
               selected={selected}
-              onSelect={setSelected}
+              onSelect={operation ? undefined : setSelected}
             />
           )
         );
@@ -169,12 +199,18 @@ export function ReleaseDialog({ drafts, note = "", defaultNote = "", warning, ne
         maxLength={500}
       />
 
-      <EmergencyField files={files} needsApproval={required > 0} checked={emergency} onChange={setEmergency} />
+      {!emergency &&
+        shown.map(({ file, base }) => base.release > 0 && <OverwriteNotice key={at.file(file)} file={file} />)}
+      <EmergencyField files={files} checked={emergency} onChange={setEmergency} />
       {!emergency && <PlanFields files={files} plan={plan} onChange={setPlan} policy={policy} />}
       {approvals > 0 && (
         <ReviewerFields env={env} value={plan.reviewers} onChange={(reviewers) => setPlan({ ...plan, reviewers })} />
       )}
-      {approvals > 0 && <Notice tone="active">{t.approvalHelp(approvals)}</Notice>}
+      {approvals > 0 && (
+        <Notice tone="active">
+          {t.approvalHelp(approvals)} {operation && t.releasesIfApproved}
+        </Notice>
+      )}
     </FormDialog>
   );
 }

@@ -1,10 +1,12 @@
 import { useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../api/estate";
 import { NO_FILE, fileLabel, filePath, readVersion } from "../api/files";
-import { api, toProblem } from "../api/http";
-import { ONCE, useLive, useReading } from "../api/live";
-import { checkPermission, currentUser, type Verb } from "../api/rights";
-import type { Coordinate, Level, Releases } from "../api/types";
+import type { FileRollbackPlan } from "../api/generated";
+import { api, read } from "../api/http";
+import { ONCE, useReading } from "../api/live";
+import { usePreview } from "../api/preview";
+import { checkPermission, type Verb } from "../api/rights";
+import type { Coordinate, Level } from "../api/types";
 import { ContentDiff, ReleaseDiff } from "../components/difference";
 import { FreezeNotice } from "../components/environment";
 import { at, go } from "../components/here";
@@ -14,6 +16,8 @@ import { Checkbox, Field } from "../ui/fields";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
+import { Warnings } from "../ui/warnings";
+import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 import { EmergencyField } from "./emergency";
 import { submitChange, toFileEdit, write } from "./submit";
@@ -25,9 +29,6 @@ export interface Move {
   to: number;
 }
 
-/** How the server starts its refusal of a rollback to which approvals and freezes apply. */
-const GATED = /This rollback undoes /;
-
 /** Shows what going back to a release, a restore or a deletion changes in one file, and does it. */
 export function RollbackDialog(move: Move) {
   const { file, from, to } = move;
@@ -36,17 +37,20 @@ export function RollbackDialog(move: Move) {
   const deletes = to === 0;
   const [emergency, setEmergency] = useState(false);
   const [immediate, setImmediate] = useState(false);
-  const [refused, setRefused] = useState(false);
-  const level = useLive<Level>(api`cluster/level`, {}, ONCE).value?.level ?? 0;
-  const { goesFurther, overrules } = useHistory(move, level);
-  // Only undoing the last release passes approvals and freezes. The server has the last word.
-  const gated = deletes || overrules || goesFurther || refused;
+  const mayRollBack = !deletes && !checkPermission(file, "rollback");
+  const plan = usePreview<FileRollbackPlan>(
+    mayRollBack ? `${filePath(file)}/rollback` : undefined,
+    { cluster: file.cluster, to },
+    30,
+  );
+  const gated = !mayRollBack || emergency || plan.value?.restriction !== undefined;
   const approvals = countApprovals(useEnvironment(env), files);
   const needsApproval = approvals > 0 && gated && !emergency;
   const title = deletes ? t.deleteFile : from === 0 ? t.restoreRelease(to) : t.rollBackTo(to);
 
   const submit = async (message: string): Promise<string> => {
     if (needsApproval) {
+      const { level } = await read<Level>(api`cluster/level`);
       const edit = {
         ...toFileEdit(file, from, deletes ? undefined : await readVersion(file, to)),
         rollback: (level >= 4 && !deletes) || undefined,
@@ -57,12 +61,14 @@ export function RollbackDialog(move: Move) {
     const strategy = immediate ? "immediate" : undefined;
     const query = { cluster: file.cluster, message, strategy, emergency: emergency || undefined };
     if (deletes) await write("DELETE", filePath(file), { query, ifMatch: from });
-    else await write("POST", `${filePath(file)}/rollback`, { query: { ...query, to }, ifMatch: from });
+    else
+      await write(
+        "POST",
+        `${filePath(file)}/rollback`,
+        { query: { ...query, to }, ifMatch: from },
+        from === 0 ? t.released : t.rolledBackToast,
+      );
     return at.file(file, { tab: "releases" });
-  };
-  const offerOtherRoutes = (failure: unknown) => {
-    if (GATED.test(toProblem(failure).message)) setRefused(true);
-    throw failure;
   };
   const verbs: Verb[] = needsApproval ? ["edit"] : deletes ? ["edit", "release"] : ["rollback"];
   return (
@@ -72,18 +78,20 @@ export function RollbackDialog(move: Move) {
       title={`${title} · ${env}`}
       action={emergency ? t.emergencyRelease : needsApproval ? t.requestApproval : title}
       blocked={checkPermission(files, ...verbs)}
-      onSubmit={(values) => submit(values.text("note")).then(go, offerOtherRoutes)}
+      onSubmit={(values) => submit(values.text("note")).then(go)}
     >
+      {mayRollBack && <Shown of={plan}>{({ warnings }) => <Warnings of={warnings} />}</Shown>}
       <SecretNotice {...move} />
       <MoveCard {...move} />
       <Field name="note" class="first" label={t.releaseNote} required={emergency} maxLength={500} />
-      {needsApproval && !deletes && !refused && (
-        <Notice tone="active">{goesFurther ? t.oldRollbackHelp : t.overruleHelp}</Notice>
+      {needsApproval && !deletes && (
+        <Notice tone="active">
+          {t.rollbackNeedsApproval}
+          <small class="block">{localize(plan.value?.restriction)}</small>
+        </Notice>
       )}
       {gated && <FreezeNotice env={env} />}
-      {gated && (
-        <EmergencyField files={files} needsApproval={approvals > 0} checked={emergency} onChange={setEmergency} />
-      )}
+      {gated && <EmergencyField files={files} checked={emergency} onChange={setEmergency} />}
       {!needsApproval && (
         <details>
           <summary>{t.advanced}</summary>
@@ -94,22 +102,6 @@ export function RollbackDialog(move: Move) {
       )}
     </FormDialog>
   );
-}
-
-/** Finds out whether a move undoes more than the last release, or somebody else's rollback or emergency release. */
-function useHistory({ file, from, to }: Move, level: number): { goesFurther: boolean; overrules: boolean } {
-  const releases =
-    useLive<Releases>(`${filePath(file)}/releases`, { cluster: file.cluster, limit: 50 }, ONCE).value?.releases ?? [];
-  const [last, target] = [from, to].map((number) => releases.find(({ release }) => release === number));
-  const previous = releases.find(
-    ({ release, hidden, outcome = "released" }) => !hidden && release !== from && outcome === "released",
-  );
-  const decider = last?.emergency || last?.kind === "ROLLBACK" ? last.author : undefined;
-  return {
-    // An earlier release with the same content counts as the previous one.
-    goesFurther: previous !== undefined && previous.sha256 !== target?.sha256,
-    overrules: level >= 3 && decider !== undefined && decider.toLowerCase() !== currentUser.value?.name.toLowerCase(),
-  };
 }
 
 /** Returns whether two texts have other encrypted values. */

@@ -4,6 +4,7 @@ import { countApprovals, useEnvironment } from "../api/estate";
 import { fileLabel } from "../api/files";
 import type { RollbackPlan, RollbackPlanFile } from "../api/generated";
 import { useRetained, type Live } from "../api/live";
+import type { WithWarnings } from "../api/preview";
 import { checkPermission } from "../api/rights";
 import { FreezeNotice } from "../components/environment";
 import { at, go } from "../components/here";
@@ -16,6 +17,7 @@ import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
 import { Table } from "../ui/table";
+import { Warnings } from "../ui/warnings";
 import { t } from "../i18n/words";
 import { EmergencyField } from "./emergency";
 import { DeletionNotice } from "./rollback-dialog";
@@ -31,7 +33,7 @@ export interface ReleaseOptions {
 interface Props {
   env: string;
   title: string;
-  plan: Live<Plan>;
+  plan: Live<WithWarnings<Plan>>;
   action: string;
   /** Requests an approval, and returns the change request. */
   submit: (message: string) => Promise<{ id: string }>;
@@ -69,6 +71,7 @@ export function RollbackPlanDialog({ env, title, plan, action, submit, release, 
       onSubmit={(values) => send(values.text("note")).then((page) => page && go(page))}
     >
       <KeyWarnings files={files} />
+      <Warnings of={retained.value?.warnings} />
       {endedRollouts.map((rollout) => (
         <Notice tone="warning">{(requests ? t.requestLeavesRollout : t.rollbackEndsRollout)(rollout)}</Notice>
       ))}
@@ -77,7 +80,7 @@ export function RollbackPlanDialog({ env, title, plan, action, submit, release, 
         <>
           <FreezeNotice env={env} />
           {requests && <Notice tone="active">{t.rollbackNeedsApproval}</Notice>}
-          <EmergencyField files={locations} needsApproval={needsApproval} checked={emergency} onChange={setEmergency} />
+          <EmergencyField files={locations} checked={emergency} onChange={setEmergency} />
         </>
       )}
       <Field name="note" label={t.reason} required={urgent} maxLength={500} />

@@ -2,7 +2,8 @@ import { useState } from "preact/hooks";
 import { fileLabel } from "../api/files";
 import type { RollbackPlan, RollbackPlanKept } from "../api/generated";
 import { api } from "../api/http";
-import { ONCE, mutate, useLive, useRetained } from "../api/live";
+import { ONCE, mutate, useRetained } from "../api/live";
+import { usePreview } from "../api/preview";
 import { at } from "../components/here";
 import { Checkbox } from "../ui/fields";
 import { Notice } from "../ui/status";
@@ -38,7 +39,7 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
     keepSecrets: (keepSecrets && !extras.secrets) || undefined,
     deleteNew: extras.new,
   };
-  const plan = useLive<RollbackPlan>(path, scope, ONCE);
+  const plan = usePreview<RollbackPlan>(path, scope, ONCE);
   const { files = [], kept = [], unreadable = [], digest } = useRetained(plan).value ?? {};
 
   const release = async (options: ReleaseOptions) => {

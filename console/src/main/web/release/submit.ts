@@ -137,13 +137,13 @@ export async function submitDrafts(
 }
 
 /** Releases a change request past approvals and freezes, and returns its address. */
-async function releaseInEmergency(env: string, id: string, message: string): Promise<string> {
+export async function releaseInEmergency(env: string, id: string, message: string): Promise<string> {
   await write("POST", api`envs/${env}/changes/${id}/release`, { query: { emergency: true, message } });
   return at.change(env, id);
 }
 
 /** Closes a request that was made only for this release, if the release fails. The server keeps one that is being released. */
-async function closeOnFailure(env: string, id: string, release: Promise<string>): Promise<string> {
+export async function closeOnFailure(env: string, id: string, release: Promise<string>): Promise<string> {
   try {
     return await release;
   } catch (failure) {

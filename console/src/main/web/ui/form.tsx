@@ -45,13 +45,15 @@ export interface FormProps {
   danger?: boolean;
   /** Why the form cannot be submitted. */
   blocked?: string | false;
+  /** Stays visible beside the button while a long form scrolls. */
+  hint?: string | false;
   /** What this throws is shown, and the input stays. */
   onSubmit: (values: FormValues) => unknown;
   onCancel?: () => void;
   children: ComponentChildren;
 }
 
-export function Form({ action, danger, blocked, onSubmit, onCancel, children }: FormProps) {
+export function Form({ action, danger, blocked, hint, onSubmit, onCancel, children }: FormProps) {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<Problem>();
   const submit = async (event: JSX.TargetedSubmitEvent<HTMLFormElement>) => {
@@ -77,7 +79,7 @@ export function Form({ action, danger, blocked, onSubmit, onCancel, children }: 
       <div class="form-actions stack tight">
         {problem && <ErrorNotice problem={problem} />}
         <div class="row end">
-          {blocked && <small class="grow">{blocked}</small>}
+          {(blocked || hint) && <small class="grow">{blocked || hint}</small>}
           {onCancel && <Button label={t.cancel} onClick={onCancel} />}
           <Button submit label={action} kind={danger ? "danger" : "primary"} disabled={busy} blocked={blocked} />
         </div>

@@ -1,9 +1,9 @@
 import { useEffect } from "preact/hooks";
 import { writeWarnings } from "../api/http";
-import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 import { Button } from "./button";
 import { Notice } from "./status";
+import { Warnings } from "./warnings";
 import { Store, useStore } from "../state/store";
 
 const VISIBLE_MILLIS = 5_000;
@@ -29,14 +29,11 @@ export function ToastHost() {
     <div class="toasts" role="status">
       {toast && (
         <Notice tone={toast.warning ? "warning" : "done"}>
-          {toast.text} {toast.warning}
+          <strong>{toast.text}</strong>
+          {toast.warning && <span class="block">{toast.warning}</span>}
         </Notice>
       )}
-      {warnings.length > 0 && (
-        <Notice tone="warning" action={<Button label={t.close} onClick={dismissWarnings} />}>
-          {warnings.map((text) => localize(text)).join(" ")}
-        </Notice>
-      )}
+      <Warnings of={warnings} action={<Button label={t.close} onClick={dismissWarnings} />} />
     </div>
   );
 }

@@ -1,15 +1,15 @@
 import { useState } from "preact/hooks";
 import { locate, readVersion } from "../../api/files";
 import { api, invalidInput, type Query } from "../../api/http";
-import { mutate, useLive } from "../../api/live";
+import { mutate } from "../../api/live";
 import { checkPermission, currentUser } from "../../api/rights";
-import type { Change, ChangeDetails, Coordinate, EnvironmentSettings } from "../../api/types";
+import type { Change, ChangeDetails, Coordinate } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
 import { go } from "../../components/here";
 import { openDrafts, type Draft } from "../../components/drafts";
 import { PlanFields, TimeFields, toPlan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
-import { releaseChange } from "../../release/submit";
+import { releaseChange, releaseInEmergency } from "../../release/submit";
 import { Button } from "../../ui/button";
 import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
 import { showFailure } from "../../ui/dialog-state";
@@ -71,14 +71,13 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
   const rollBack = () => openDialog(<UndoDialog env={env} target={{ change: id }} />);
   const cancelSchedule = () =>
     confirmAction({ action: t.cancelSchedule, effect: t.cancelScheduleEffect, run: () => step("schedule") });
-  const releaseInEmergency = () =>
+  const confirmEmergency = () =>
     confirmAction({
       action: t.emergencyRelease,
       asksReason: true,
       effect: t.emergencyEffect,
-      run: (message) => step("release", { emergency: "true", message }),
+      run: (message) => releaseInEmergency(env, id, message),
     });
-  const rules = useLive<EnvironmentSettings>(api`envs/${env}/settings`, {}, 60).value;
   const needsApproval = countApprovals(useEnvironment(env), files) > 0;
   // A canary rule takes no rollout, and an approval covers the strategy.
   const fixedPlan = change.edits.some((edit) => edit.canary) || needsApproval;
@@ -90,7 +89,6 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
         <ReleaseChangeDialog env={env} change={change} files={files} />
       ),
     );
-  const restricted = needsApproval || Boolean(rules?.freezes.length);
   const submitted = state === "REVIEW" || state === "APPROVED";
   return (
     <>
@@ -101,8 +99,8 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
         ) : (
           <Button kind="danger" label={t.reject} blocked={checkPermission(files, "approve")} onClick={reject} />
         ))}
-      {(submitted || state === "DRAFT") && restricted && !checkPermission(files, "release", "emergency") && (
-        <Button kind="danger" label={t.emergencyRelease} onClick={releaseInEmergency} />
+      {(submitted || state === "DRAFT") && !checkPermission(files, "release", "emergency") && (
+        <Button kind="danger" label={t.emergencyRelease} onClick={confirmEmergency} />
       )}
       {state === "DRAFT" && (
         <>

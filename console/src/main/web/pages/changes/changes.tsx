@@ -24,17 +24,16 @@ const TONES: Record<Change["state"], Tone> = {
 };
 
 /** Returns whether the last release of an approved request was rolled back. */
-export function wasRolledBack({ state, note = "" }: Pick<Change, "state" | "note">): boolean {
-  return state === "APPROVED" && /^[^:]*rolled back/.test(note);
+export function wasRolledBack({ failure }: Pick<Change, "failure">): boolean {
+  return failure === "rolled-back";
 }
 
-export function changeStatus({ state, due, note, outdated, undoneBy }: Change): Status {
+export function changeStatus({ state, due, failure, outdated, undoneBy }: Change): Status {
   if (undoneBy) return { tone: "reverted", label: t.undone };
-  if (wasRolledBack({ state, note })) return { tone: "reverted", label: t.writeOutcomes["rolled-back"] };
+  if (wasRolledBack({ failure })) return { tone: "reverted", label: t.writeOutcomes["rolled-back"] };
   if (outdated) return { tone: "warning", label: t.outdated };
-  // The note of an approved request says why its release has failed.
-  if (state === "APPROVED" && note?.startsWith("refused")) return { tone: "failed", label: t.writeOutcomes.refused };
-  if (state === "APPROVED" && note) return { tone: "failed", label: t.notReleased };
+  if (failure === "refused") return { tone: "failed", label: t.writeOutcomes.refused };
+  if (failure) return { tone: "failed", label: t.notReleased };
   return { tone: TONES[state], label: due ? t.scheduled : t.changeStates[state] };
 }
 

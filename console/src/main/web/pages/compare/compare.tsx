@@ -1,25 +1,23 @@
 import { useState } from "preact/hooks";
 import { useEnvironments, useEstate } from "../../api/estate";
-import { fileLabel, locate, readVersion } from "../../api/files";
-import { api, call, invalidInput } from "../../api/http";
-import { useLive } from "../../api/live";
+import { fileLabel, locate } from "../../api/files";
+import { api } from "../../api/http";
+import { usePreview } from "../../api/preview";
 import { checkPermission } from "../../api/rights";
 import type { Coordinate } from "../../api/types";
 import { DifferenceView, MarkedLine } from "../../components/difference";
 import { EnvironmentName, useEnvironmentNames } from "../../components/environment";
 import { at, setQuery } from "../../components/here";
-import { ReleaseDialog } from "../../release/release-dialog";
-import { fromContentBody, type ContentBody } from "../../text/content";
 import { Button } from "../../ui/button";
 import { Card, Empty } from "../../ui/card";
-import { openDialog } from "../../ui/dialog";
 import { Checkbox, Select, toggleItem } from "../../ui/fields";
 import { Page } from "../../ui/page";
 import { usePortion } from "../../ui/portion";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
-import { localize } from "../../i18n/server";
+import { Warnings } from "../../ui/warnings";
+import { reviewPromotion } from "./promotion";
 
 interface ComparedKey {
   key: string;
@@ -37,8 +35,8 @@ interface ComparedFile extends Omit<Coordinate, "environment"> {
   lines: string[];
 }
 
-interface Promotion {
-  files: (ContentBody & { targetRelease: number; changed: boolean; skipped: ComparedKey[]; warnings?: string[] })[];
+function isPromotable({ status, environmentSpecific }: ComparedFile): boolean {
+  return status !== "target-only" && !environmentSpecific;
 }
 
 /** Returns the environments to compare with, starting with the one that usually precedes `env`. */
@@ -72,7 +70,7 @@ export function ComparePage({ env, query }: { env: string; query: URLSearchParam
         .flatMap((environment) => environment.applications),
     ),
   ].sort();
-  const comparison = useLive<{ files: ComparedFile[] }>(
+  const comparison = usePreview<{ files: ComparedFile[] }>(
     from ? api`envs/${env}/compare` : undefined,
     { from, application, cluster, file },
     // A comparison of whole environments parses every file that differs.
@@ -87,6 +85,7 @@ export function ComparePage({ env, query }: { env: string; query: URLSearchParam
         </Card>
       </Page>
     );
+  const promotable = (comparison.value?.files ?? []).filter(isPromotable).map((each) => locate(env, each));
   const selectors = (
     <>
       <Select<string>
@@ -98,10 +97,18 @@ export function ComparePage({ env, query }: { env: string; query: URLSearchParam
       />
       <Select compact label={t.source} options={sources} value={from} onChange={(next) => setQuery({ from: next })} />→
       <EnvironmentName name={env} />
+      {promotable.length > 1 && (
+        <Button
+          label={t.promoteFiles(promotable.length, env)}
+          blocked={checkPermission(promotable, "edit")}
+          onClick={() => reviewPromotion(env, { from, application, cluster, file })}
+        />
+      )}
     </>
   );
   return (
     <Page title={t.promotion} status={file && <span class="count">{file}</span>} actions={selectors}>
+      <Warnings of={comparison.value?.warnings} />
       <Shown of={comparison}>
         {() =>
           shown.length === 0 ? (
@@ -139,39 +146,21 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
         : [...new Set([...ticked, key, ...siblings.map((other) => other.key)])],
     );
   };
-  const promote = async () => {
-    const body = {
-      from,
-      application: file.application,
-      cluster: file.cluster,
-      file: file.file,
-      keys: ticked.length > 0 ? ticked : undefined,
-      mode: "dry-run",
-      // The dialog shows the warning, and a person decides.
-      undoEmergency: ["*"],
-    };
-    const [planned] = (await call<Promotion>("POST", api`envs/${env}/promote`, { body })).files;
-    const skipped = planned?.skipped.length
-      ? t.notPromoted(planned.skipped.map(({ key }) => key).join(", "))
-      : undefined;
-    if (!planned?.changed) throw invalidInput(skipped ?? t.noDifferences);
-    const draft = { file, base: await readVersion(file, planned.targetRelease), content: fromContentBody(planned) };
-
+  const promote = () => {
     const partial = new Set(
       ticked
         .flatMap((key) => listOf(key) ?? [])
         .filter((list) => compared.keys.some(({ key }) => listOf(key) === list && !ticked.includes(key))),
     );
-    const warning = [
-      ...(planned.warnings ?? []).map((text) => `${fileLabel(file)}: ${localize(text)}.`),
-      skipped,
-      partial.size > 0 && t.partOfList([...partial].join(", ")),
-    ]
-      .filter(Boolean)
-      .join(" ");
-    openDialog(<ReleaseDialog drafts={[draft]} warning={warning} note={t.promotedFrom(from)} />);
+    const keys = ticked.length > 0 ? ticked : undefined;
+    const warning = partial.size > 0 ? t.partOfList([...partial].join(", ")) : undefined;
+    return reviewPromotion(
+      env,
+      { from, application: file.application, cluster: file.cluster, file: file.file, keys },
+      warning,
+    );
   };
-  const promotable = compared.status !== "target-only" && !compared.environmentSpecific;
+  const promotable = isPromotable(compared);
   const label = ticked.length > 0 ? t.promoteKeys(ticked.length, env) : t.promoteAll(env);
   const remark = ({ status, environmentSpecific }: ComparedKey | ComparedFile) => {
     if (environmentSpecific) return t.environmentSpecific;

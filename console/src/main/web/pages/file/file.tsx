@@ -7,6 +7,7 @@ import { FileTable, applicationCrumbs, useFiles } from "../../components/files";
 import { at } from "../../components/here";
 import { Delivery, Instances, UnreachableNotices, useCounts } from "../../components/instances";
 import { NewFileDialog } from "../../components/new-file";
+import { RestartNotices } from "../../components/restarts";
 import { useRolloutOf } from "../../components/rollouts";
 import { downloadContent, pickFiles, readUpload } from "../../components/transfer";
 import { openDrafts } from "../../components/drafts";
@@ -68,6 +69,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
       <Tabs tabs={tabs} chosen={tab} />
       <FreezeNotice env={env} />
       <ProblemNotices env={env} about={[file]} />
+      <RestartNotices env={env} app={app} />
       <UnreachableNotices of={instances} />
       {rollout && (
         <Notice tone="active" action={<Button label={t.open} href={at.rollout(env, rollout.number)} />}>

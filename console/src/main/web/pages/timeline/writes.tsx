@@ -3,6 +3,7 @@ import { api } from "../../api/http";
 import { useLive, useReading } from "../../api/live";
 import { applicationCrumbs } from "../../components/files";
 import { at, setQuery } from "../../components/here";
+import { RestartNotices } from "../../components/restarts";
 import { HistoryGaps, WriteTable } from "../../release/write-table";
 import { Button, Segments } from "../../ui/button";
 import { Card } from "../../ui/card";
@@ -47,6 +48,7 @@ export function TimelinePage({ env, app, query }: { env: string; app?: string; q
   const { all, people, policies } = t.eventSources;
   return (
     <Page title={t.timeline} crumbs={app ? applicationCrumbs(env, app) : undefined}>
+      <RestartNotices env={env} app={app} />
       <HistoryGaps of={history.value} />
       <Card
         extra={

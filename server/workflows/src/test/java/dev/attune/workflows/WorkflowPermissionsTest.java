@@ -154,8 +154,8 @@ final class WorkflowPermissionsTest {
                 rollouts);
         PromotionScope scope = new PromotionScope("staging", "prod", "orders", "", "");
         matrix.row("PromotionService.compare/2", Set.of(Verb.READ), by -> service.compare(by, scope));
-        var request =
-                new PromoteRequest("staging", "orders", null, null, null, null, null, null, null, null, null, null);
+        var request = new PromoteRequest(
+                "staging", "orders", null, null, null, null, null, null, null, null, null, null, null, null);
         matrix.row("PromotionService.promote/3", Set.of(Verb.EDIT), by -> service.promote(by, "prod", request));
     }
 

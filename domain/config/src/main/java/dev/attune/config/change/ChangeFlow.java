@@ -6,7 +6,9 @@ import dev.attune.model.CallerNames;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,8 +17,10 @@ import java.util.stream.Collectors;
  * not commit. Each transition returns the new change, or fails with a message that names the required state.
  */
 public final class ChangeFlow {
-    // Part of the stored format: only this prefix distinguishes a change whose rollout failed from one never released.
+    // Part of the stored format: only these prefixes distinguish a change whose release failed from one never released.
     private static final String ROLLOUT_NOTE = "rollout ";
+    private static final String REFUSED_NOTE = "refused: ";
+    private static final Pattern ROLLED_BACK_NOTE = Pattern.compile(ROLLOUT_NOTE + "\\d+ rolled back");
 
     private final EnvironmentSettings rules;
 
@@ -142,6 +146,18 @@ public final class ChangeFlow {
                     "A change that is " + change.state().label() + " cannot be " + what + " (needed: "
                             + states.stream().sorted().map(ChangeState::label).collect(Collectors.joining(", "))
                             + ").");
+    }
+
+    /** Returns the change after an instance has rejected its release. */
+    public Change refused(Change change, String reason) {
+        return missed(change, REFUSED_NOTE + reason);
+    }
+
+    /** Returns how the last release of an approved change has failed, as the API names it. */
+    public static Optional<String> findFailure(Change change) {
+        if (change.state() != ChangeState.APPROVED || change.note().isEmpty()) return Optional.empty();
+        if (ROLLED_BACK_NOTE.matcher(change.note()).lookingAt()) return Optional.of("rolled-back");
+        return Optional.of(change.note().startsWith(REFUSED_NOTE) ? "refused" : "not-released");
     }
 
     /** Returns whether the last rollout of an approved change did not commit. */

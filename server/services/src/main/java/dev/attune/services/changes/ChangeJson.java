@@ -13,6 +13,7 @@ import dev.attune.api.changes.ChangeRequest;
 import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.release.Reversal;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -124,7 +125,8 @@ public final class ChangeJson {
                 edits,
                 digest,
                 outdated ? true : null,
-                undoneBy);
+                undoneBy,
+                ChangeFlow.findFailure(change).orElse(null));
     }
 
     /** Returns the edits of a request. Fails with {@code INVALID_ARGUMENT}. */

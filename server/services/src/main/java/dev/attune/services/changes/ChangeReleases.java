@@ -251,10 +251,7 @@ final class ChangeReleases {
             writes.addAll(auditFiles(audit, who, held.environment(), next));
         }
         DeliveryStatus status = prepared.commit(
-                view,
-                held.unchanged(),
-                writes,
-                reason -> held.next(held.flow().missed(held.change(), "refused: " + reason)));
+                view, held.unchanged(), writes, reason -> held.next(held.flow().refused(held.change(), reason)));
         return Optional.of(toResult(next, pipeline.effects().addTo(status, prepared)));
     }
 

@@ -3,8 +3,10 @@ package dev.attune.services.changes;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.ApiValues;
 import dev.attune.api.changes.ChangeComment;
 import dev.attune.api.changes.ChangeDetails;
+import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeDigest;
@@ -118,21 +120,18 @@ public final class ChangeService {
             String message,
             List<Text> given,
             @Nullable StartRolloutRequest rollout) {
-        return create(caller, environment, message, given, rollout, List.of());
+        return createWithCoauthors(
+                caller, environment, new ChangeRequest(message, null, rollout, null, null), given, List.of());
     }
 
-    /** Creates a draft with coauthors, who may not approve it. */
-    public Change create(
-            Principal caller,
-            String environment,
-            String message,
-            List<Text> given,
-            @Nullable StartRolloutRequest rollout,
-            List<String> coauthors) {
+    /** Creates a draft with the message and the release plan of a request. Its coauthors may not approve it. */
+    public Change createWithCoauthors(
+            Principal caller, String environment, ChangeRequest request, List<Text> given, List<String> coauthors) {
+        String message = ApiValues.orEmpty(request.message());
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
         Change change =
                 draft(generateId(), caller, message, clock.millis(), texts).withCoauthors(coauthors);
-        return storeDraft(caller, environment, change, texts, new ReleasePlan(rollout, 0, false, null, null));
+        return storeDraft(caller, environment, change, texts, ChangeJson.readPlan(request));
     }
 
     /** Creates a draft that is to be released by the default strategy. */

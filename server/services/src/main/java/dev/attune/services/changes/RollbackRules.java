@@ -5,20 +5,14 @@ import dev.attune.access.Verb;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.FreeText;
 import dev.attune.model.config.Release;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.Batch;
-import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.pipeline.WritePipeline;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The permissions, restrictions and metadata of a rollback whose files the server has chosen. */
 final class RollbackRules {
@@ -58,18 +52,5 @@ final class RollbackRules {
         return edit instanceof FileEdit.Delete
                 ? new Verb[] {Verb.ROLLBACK, Verb.EDIT, Verb.RELEASE}
                 : new Verb[] {Verb.ROLLBACK};
-    }
-
-    /** Returns why a batch takes an approval or an emergency; null if it does not. */
-    static @Nullable String findRestriction(WritePipeline pipeline, StoreView view, Batch batch) {
-        try {
-            pipeline.requireAdmitted(view, batch);
-            return null;
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
-            // Fails again if an approval would not help.
-            pipeline.requireAdmitted(view, new Batch(batch.edits(), batch.metadata(), Clearance.FULL));
-            return e.getMessage();
-        }
     }
 }

@@ -72,7 +72,7 @@ public final class TimeRollbackService {
                             view, caller.rights(), scope.environment(), scope.application(), scope.timeMillis()),
                     List.copyOf(ended),
                     planned.diff().digest(),
-                    RollbackRules.findRestriction(pipeline, view, new Batch(permitted, metadata, Clearance.ROLLOUT)));
+                    pipeline.findRestriction(view, new Batch(permitted, metadata, Clearance.ROLLOUT)));
         });
     }
 

@@ -65,8 +65,7 @@ public final class WriteUndoer {
                 return new UndoPlan(
                         target.revision(), target.author(), target.message(), files, target.rollout(), List.of(), null);
 
-            String restriction =
-                    RollbackRules.findRestriction(pipeline, view, new Batch(permitted, metadata, Clearance.UNDO));
+            String restriction = pipeline.findRestriction(view, new Batch(permitted, metadata, Clearance.UNDO));
             Set<Long> ended = pipeline.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
             return new UndoPlan(
                     target.revision(), target.author(), target.message(), files, null, List.copyOf(ended), restriction);

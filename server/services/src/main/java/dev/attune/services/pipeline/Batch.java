@@ -29,7 +29,7 @@ public record Batch(List<FileEdit> edits, ReleaseMetadata metadata, Clearance cl
         this(edits, metadata, clearance, false);
     }
 
-    static Batch ofOne(FileEdit edit, ReleaseMetadata metadata, Clearance clearance) {
+    public static Batch ofOne(FileEdit edit, ReleaseMetadata metadata, Clearance clearance) {
         return new Batch(List.of(edit), metadata, clearance, true);
     }
 

@@ -442,9 +442,22 @@ public final class WritePipeline {
     }
 
     /** Fails unless a batch is valid and passes the gate. Does not wait for other writes. */
-    public void requireAdmitted(StoreView view, Batch batch) {
+    private void requireAdmitted(StoreView view, Batch batch) {
         gate.admit(plan(view, batch, findLaterRollouts(view, batch, false), VersionMerger.Mode.ORDINARY)
                 .requireValid());
+    }
+
+    /** Returns why a batch takes an approval or an emergency; null if it does not. */
+    public @Nullable String findRestriction(StoreView view, Batch batch) {
+        try {
+            requireAdmitted(view, batch);
+            return null;
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
+            // Fails again if an approval would not help.
+            requireAdmitted(view, new Batch(batch.edits(), batch.metadata(), Clearance.FULL));
+            return e.getMessage();
+        }
     }
 
     /** Returns the rollouts that an urgent release of a batch would end. */

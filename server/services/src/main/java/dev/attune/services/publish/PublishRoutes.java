@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.files.FileRollbackPlan;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.LiteralType;
@@ -70,6 +71,12 @@ public final class PublishRoutes implements Routes {
                 .query("force", "true to roll back in a strict environment although an imported file was deleted")
                 .needs(Verb.ROLLBACK)
                 .summary("Make a new release with the text of an earlier one."));
+        table.add(FileRequests.onFile(
+                        Route.get(FILE + "/rollback", Permission.PUBLISH, "previewFileRollback", this::planRollback))
+                .query("to", "number of the release whose text would become current again")
+                .needs(Verb.ROLLBACK)
+                .returns(200, FileRollbackPlan.class)
+                .summary("Whether approvals or a freeze apply to a rollback of the file."));
         table.add(
                 delivering(WriteRequests.withReason(Route.delete(FILE, Permission.PUBLISH, "deleteFile", this::delete)))
                         .query("force", "true to delete it also when other files import it or use it as their schema")
@@ -150,9 +157,20 @@ public final class PublishRoutes implements Routes {
         return published(done);
     }
 
-    private Reply rollback(Request request) {
-        long to = request.query("to").isPresent() ? request.queryLong("to", 0) : 0;
+    private static long readTarget(Request request) {
+        long to = request.queryLong("to", 0);
         if (to < 1) throw FileRequests.invalid("to: missing (expected: the number of a release)");
+        return to;
+    }
+
+    private Reply planRollback(Request request) {
+        return Reply.json(
+                200,
+                publisher.planRollback(request.principal(), FileRequests.coordinate(request), readTarget(request)));
+    }
+
+    private Reply rollback(Request request) {
+        long to = readTarget(request);
         Coordinate file = FileRequests.coordinate(request);
         WriteOptions options = readOptions(request);
         List<String> warnings =

@@ -3,6 +3,7 @@ package dev.attune.services.publish;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.files.FileRollbackPlan;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.Exemption;
@@ -17,7 +18,9 @@ import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.CheckResult;
+import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.MissedVersion;
 import dev.attune.services.pipeline.PublishResult;
@@ -157,6 +160,16 @@ public final class PublishService {
     Optional<String> checkDeletion(Principal caller, Coordinate file, boolean force) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         return new DependencyCheck(store, file, force).checkDeletion();
+    }
+
+    /** Returns whether approvals or a freeze apply to a rollback. */
+    public FileRollbackPlan planRollback(Principal caller, Coordinate file, long number) {
+        caller.require(file, Verb.ROLLBACK);
+        Batch batch = Batch.ofOne(
+                new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number),
+                WriteOptions.because("").toMetadata(caller, file, clock),
+                Clearance.ROLLOUT);
+        return new Transactions(store).run(view -> new FileRollbackPlan(pipeline.findRestriction(view, batch)));
     }
 
     /** Returns the warnings of a rollback: the imports that it lacks (see {@link DependencyCheck}), and the secrets that it changes. */

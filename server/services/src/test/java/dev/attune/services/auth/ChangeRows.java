@@ -2,6 +2,7 @@ package dev.attune.services.auth;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.DraftVersion;
@@ -26,9 +27,9 @@ final class ChangeRows {
         matrix.row("ChangeService.voteOnEdits/3", Set.of(Verb.EDIT), by -> changes.voteOnEdits(by, "prod", List.of()));
         matrix.row("ChangeService.create/4", Set.of(Verb.EDIT), by -> changes.create(by, "prod", "", List.of()));
         matrix.row(
-                "ChangeService.create/6",
+                "ChangeService.createWithCoauthors/5",
                 Set.of(Verb.EDIT),
-                by -> changes.create(by, "prod", "", List.of(), null, List.of()));
+                by -> changes.createWithCoauthors(by, "prod", new ChangeRequest("", null), List.of(), List.of()));
         matrix.row(
                 "ChangeService.saveIfUnchanged/5",
                 Set.of(Verb.EDIT),

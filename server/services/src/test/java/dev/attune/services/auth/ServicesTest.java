@@ -325,6 +325,8 @@ final class ServicesTest {
         matrix.row("PublishService.planRotation/4", Set.of(Verb.ADMIN), ServiceMatrix.run(by -> files.publisher()
                 .planRotation(by, "prod", "orders", each -> {})));
         Release stored = new Release(1, ReleaseKind.NORMAL, "ada", "", 0, 0, 0, "0".repeat(64), "0".repeat(32), TEXT);
+        matrix.row("PublishService.planRollback/3", Set.of(Verb.ROLLBACK), by -> files.publisher()
+                .planRollback(by, FILE, 1));
         matrix.row("PublishService.previewRollback/5", Set.of(Verb.ROLLBACK), by -> files.publisher()
                 .previewRollback(by, FILE, 1, true, WHY));
         PublishResult published = new PublishResult(stored, true, 1, Set.of(), List.of(), DeliveryStatus.NONE);

@@ -5,6 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
+import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
@@ -151,7 +152,8 @@ final class SourceChanges {
                 .toList();
         // Checked first, so that a refusal leaves no draft behind.
         ListLimit.requireRoom(store, records);
-        Change change = changes.create(caller, source.environment(), message, texts, rollout, authors);
+        Change change = changes.createWithCoauthors(
+                caller, source.environment(), new ChangeRequest(message, null, rollout, null, null), texts, authors);
         records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
         store.run(new Operation.Txn(List.of(), records, List.of()));
         return change;

@@ -3,6 +3,7 @@ package dev.attune.workflows.promotion;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
+import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
 import dev.attune.api.rollouts.StartRolloutRequest;
@@ -74,19 +75,20 @@ final class PromotionReleaser {
         }
         EnvironmentSettings rules = readRules(caller, plan);
         boolean reviewed = rules.approvals() > 0;
+        boolean later = request.releaseAt() != null;
         if (!reviewed) {
             // The release checks these too, but a refusal there would leave a change request behind.
-            rules.requireNotFrozen(audit.millis());
+            if (!later) rules.requireNotFrozen(audit.millis());
             for (FileEdit.PutEncrypted put : plan.puts()) caller.require(put.file(), Verb.RELEASE);
             if (request.rollout() != null) new RolloutRequestReader(request.rollout()).toRequest("");
         }
         Earlier earlier = withdrawObsolete(caller, plan, request);
         Change change = earlier.same != null
                 ? earlier.same
-                : submit(caller, plan, request, reviewed ? findRequested(request) : null);
+                : submit(caller, plan, request, reviewed || later ? findRequested(request) : null);
         if (change.state() == ChangeState.REVIEW)
             return Delivered.atOnce(plan.toResponse("pending-approval", change.id(), null, earlier.withdrawn));
-        if (change.dueMillis() > 0 || (reviewed && !mayReleaseApproved(caller, plan)))
+        if (later || change.dueMillis() > 0 || (reviewed && !mayReleaseApproved(caller, plan)))
             return Delivered.atOnce(plan.toResponse("approved", change.id(), null, earlier.withdrawn));
         return releaseNow(caller, plan, change.id(), request.rollout(), earlier.withdrawn);
     }
@@ -162,7 +164,7 @@ final class PromotionReleaser {
     }
 
     private static Bytes identify(PromotionPlan plan, PromoteRequest request) {
-        Bytes digest = Bytes.utf8(plan.digest());
+        Bytes digest = Bytes.utf8(plan.digest() + ApiValues.orEmpty(request.releaseAt()));
         StartRolloutRequest rollout = findRequested(request);
         return rollout == null ? digest : Bytes.utf8(Digests.sha256(digest.concat(Records.write(rollout))));
     }
@@ -215,13 +217,9 @@ final class PromotionReleaser {
                     put.content()));
         }
         String message = plan.describe(ApiValues.orEmpty(request.message()));
-        return changes.create(
-                        caller,
-                        plan.scope().to(),
-                        readRules(caller, plan).approvals() > 0 ? UnknownAuthors.addWarning(store, message) : message,
-                        texts,
-                        rollout,
-                        plan.authors())
+        if (readRules(caller, plan).approvals() > 0) message = UnknownAuthors.addWarning(store, message);
+        ChangeRequest header = new ChangeRequest(message, null, rollout, request.releaseAt(), request.reviewers());
+        return changes.createWithCoauthors(caller, plan.scope().to(), header, texts, plan.authors())
                 .id();
     }
 }

@@ -1,18 +1,26 @@
 package dev.attune.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.model.config.InstanceSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Operations in the console have the same effect on instances and pipelines as those of the CLI. */
 @Needs({"node", Needs.BROWSER})
@@ -60,6 +68,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
     }
 
     @Test
+    @OnlyInLongRun
     void canaryPercentage_selectsThePreviewedInstances_andIgnoresAnUnrelatedDraft() throws Exception {
         List<Config> fleet = startCanaryDialog("share", 5);
         browser.page()
@@ -82,6 +91,165 @@ class ConsoleOperationsIT extends ConsoleFixture {
         browser.fill("Percent", "100");
         browser.confirm("Save");
         fleet.forEach(each -> awaitValue(each, "pool", "20"));
+    }
+
+    @Test
+    void promotion_keepsItsAuthors_itsReviewers_andItsTime() throws Exception {
+        String writer = createPublisher("writer");
+        for (String name : List.of("a.yaml", "b.yaml")) {
+            server.put("reviewed", "shop", name, "pool: 10\n");
+            api(writer, "PUT", "envs/written/apps/shop/files/" + name, "pool: 20\n");
+        }
+        api("PUT", "envs/reviewed/settings", "{\"approvals\": 1}");
+        browser.open("envs/reviewed/compare?from=written");
+        browser.click("Promote 2 files to reviewed");
+        browser.fill("Reviewers", "ben");
+        scheduleFor2099();
+        browser.confirm("Request approval");
+
+        String change = "envs/reviewed/changes/"
+                + api("GET", "envs/reviewed/changes?reviewer=ben", "")
+                        .at("/changes/0/id")
+                        .asText();
+        assertThat(rest().withToken(writer)
+                        .send("POST", "/api/v1/" + change + "/approve", "")
+                        .statusCode())
+                .isEqualTo(403);
+        var approved = api(createPublisher("ben"), "POST", change + "/approve", "");
+        assertThat(approved.path("edits")).hasSize(2);
+        assertThat(approved.path("due").asText()).startsWith("2099-01-01T10:00");
+    }
+
+    @Test
+    @OnlyInLongRun
+    void scheduledPromotion_waits_andReleasesOnlyWhatWasReviewed() throws Exception {
+        server.put("early", "shop", "a.yaml", "pool: 20\n");
+        server.put("late", "shop", "a.yaml", "pool: 10\n");
+        browser.open("envs/late/compare?from=early");
+        browser.click("Promote all");
+        browser.sees("pool 10 20");
+        server.put("early", "shop", "a.yaml", "pool: 30\n");
+        browser.click("Release to late");
+        browser.click("Review the new plan");
+        browser.sees("pool 10 30");
+        scheduleFor2099();
+        browser.confirm("Schedule");
+
+        browser.sees("Scheduled");
+        awaitContent(file("late"), "pool: 10\n");
+    }
+
+    @Test
+    void emergencyWithoutApprovals_stopsThePipeline_andAPromotionUntilItIsOverridden(@TempDir Path home)
+            throws Exception {
+        Path source = home.resolve("config");
+        Files.writeString(
+                Files.createDirectories(source.resolve("shop/default")).resolve("a.yaml"), "pool: 10\n");
+        InProcessCli pipeline = new InProcessCli(home, server.endpoint(), server.token());
+        pipeline.ok("", "apply", "fed", source.toString());
+        browser.open(file("fed"));
+        setPool("0");
+        browser.click("Review and release");
+        browser.sees("overwrites this edit of a.yaml");
+        releaseInEmergency();
+        assertThat(pipeline.refused("", "apply", "fed", source.toString())).contains("emergency");
+        awaitContent(file("fed"), "pool: 0\n");
+
+        server.put("upstream", "shop", "a.yaml", "pool: 10\n");
+        browser.turnTo("envs/fed/compare?from=upstream");
+        browser.click("Promote all");
+        browser.assertBlocked("Release to fed", "This undoes an emergency release");
+        browser.click("Promote these values anyway");
+        releaseInEmergency();
+        awaitContent(file("fed"), "pool: 10\n");
+    }
+
+    @Test
+    void restartButton_andUndoOfARestartingRollout_changeTheRunningValue() throws Exception {
+        server.put("restart", "shop", "a.yaml", "pool: 10\n");
+        AtomicInteger running = new AtomicInteger();
+        supervise(running);
+        api("PUT", file("restart") + "/keys/pool", "20");
+        browser.prefer("zh", "light");
+        browser.open(file("restart"));
+        browser.click("重启实例");
+        browser.sees("逐个重启 1 个实例");
+        assertThat(running).hasValue(10);
+        browser.confirm("重启实例");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> running.get() == 20
+                        && api("GET", "envs/restart/rollouts/1", "")
+                                .path("phase")
+                                .asText()
+                                .equals("COMMITTED"));
+
+        api(
+                "POST",
+                "envs/restart/rollouts",
+                """
+        {"restart": {}, "files": [{"application": "shop", "file": "a.yaml", "text": "pool: 30"}]}""");
+        browser.prefer("en", "light");
+        browser.open("envs/restart/rollouts/2");
+        browser.click("Roll back");
+        assertThat(running).hasValue(30);
+        browser.confirm("Roll back");
+        assertThat(running).hasValue(20);
+    }
+
+    @Test
+    void undo_showsItsWarningBeforeItIsConfirmed() throws Exception {
+        server.put("warned", "shop", "a.yaml", "pool: 10\n");
+        api("PUT", file("warned") + "/keys/host?message=New+host", "db");
+        api("PUT", file("warned") + "/keys/url", "jdbc://${host}");
+        browser.open("envs/warned/apps/shop/timeline");
+        browser.clickInRow("New host", "Undo only this");
+
+        assertThat(browser.page()
+                        .locator("dialog .notice[data-tone=warning]")
+                        .first()
+                        .innerText())
+                .contains("${host}");
+    }
+
+    @Test
+    @OnlyInLongRun
+    void rollbackOfAFile_requestsAnApproval_onlyIfTheServerRequiresOne() throws Exception {
+        for (int pool = 1; pool <= 3; pool++) server.put("gated", "shop", "a.yaml", "pool: " + pool + "\n");
+        api("PUT", "envs/gated/settings", "{\"approvals\": 1}");
+        browser.open(file("gated") + "?tab=releases");
+        browser.clickInRow("r1", "Roll back");
+        browser.confirm("Request approval");
+        awaitContent(file("gated"), "pool: 3\n");
+
+        assertThat(api("GET", file("gated") + "/rollback?to=2", "").has("restriction"))
+                .isFalse();
+        browser.turnTo(file("gated") + "?tab=releases");
+        browser.clickInRow("r2", "Roll back");
+        browser.confirm("Roll back to r2");
+        awaitContent(file("gated"), "pool: 2\n");
+    }
+
+    /** Runs an instance that reads its pool size only at startup, and starts it again on request. */
+    private void supervise(AtomicInteger running) {
+        AttuneClient client = connect();
+        Config config =
+                client.config(InstanceSpec.of("shop-1", "restart", "shop").restartable());
+        running.set(config.getInt("pool", 0));
+        config.onRestart(Duration.ZERO, () -> {
+            client.close();
+            supervise(running);
+        });
+    }
+
+    private void scheduleFor2099() {
+        browser.click("Schedule for later");
+        browser.fill("Time", "2099-01-01T10:00");
+    }
+
+    private void releaseInEmergency() {
+        browser.click("Emergency release");
+        browser.fill("Release note", "Outage");
+        browser.confirm("Emergency release");
     }
 
     private List<Config> startCanaryDialog(String environment, int instances) throws Exception {

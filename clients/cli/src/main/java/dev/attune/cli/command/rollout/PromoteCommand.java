@@ -222,7 +222,9 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                 digest,
                 strategy,
                 transfer.copiesSecrets() ? true : null,
-                ApiValues.emptyToNull(transfer.undoEmergency()));
+                ApiValues.emptyToNull(transfer.undoEmergency()),
+                null,
+                null);
         return client.call(
                 ApiRequest.json("POST", ApiPath.environment(pair.to()).resolve("promote"), body),
                 PromoteResponse.class);

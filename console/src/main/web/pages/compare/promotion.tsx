@@ -1,0 +1,111 @@
+import { useState } from "preact/hooks";
+import { fileLabel, locate, readVersion } from "../../api/files";
+import type { PromoteRequest, PromoteResponse } from "../../api/generated";
+import { api, call, invalidInput } from "../../api/http";
+import { mutate } from "../../api/live";
+import type { Draft } from "../../components/drafts";
+import { at } from "../../components/here";
+import { localize } from "../../i18n/server";
+import { t } from "../../i18n/words";
+import { isDefault, requireDueTime, toRolloutRequest, type Plan } from "../../release/plan";
+import { ReleaseDialog } from "../../release/release-dialog";
+import { closeOnFailure, releaseInEmergency, type Route } from "../../release/submit";
+import { fromContentBody } from "../../text/content";
+import { openDialog } from "../../ui/dialog";
+import { Checkbox } from "../../ui/fields";
+import { splitList } from "../../ui/form";
+import { Notice } from "../../ui/status";
+import { showToast } from "../../ui/toast";
+import { Warnings } from "../../ui/warnings";
+
+type Selection = Pick<PromoteRequest, "from" | "application" | "cluster" | "file" | "keys">;
+
+/** The warnings that stop a promotion unless the user overrides them. */
+const PROTECTIONS = ["emergency-undone", "stopped-value"];
+
+/** Has the server plan a promotion, and opens its review. */
+export async function reviewPromotion(env: string, selection: Selection, warning?: string): Promise<void> {
+  const warnings: string[] = [];
+  const planned = await call<PromoteResponse>("POST", api`envs/${env}/promote`, {
+    // With the override, the plan has a warning for each protected value instead of failing at the first.
+    body: { ...selection, mode: "dry-run", undoEmergency: ["*"] },
+    onPreview: (found) => warnings.push(...found),
+  });
+  const drafts = await Promise.all(
+    planned.files
+      .filter(({ changed }) => changed)
+      .map(async (each): Promise<Draft> => {
+        const file = locate(env, each);
+        return { file, base: await readVersion(file, each.targetRelease), content: fromContentBody(each) };
+      }),
+  );
+  if (drafts.length === 0) throw invalidInput(listRemarks(planned).join(" ") || t.noDifferences);
+  warnings.push(...planned.files.flatMap((file) => (file.warnings ?? []).map((text) => `${fileLabel(file)}: ${text}`)));
+  openDialog(<PromotionDialog {...{ env, selection, planned, drafts, warning, warnings }} />);
+}
+
+function listRemarks({ files, earlierRollouts = [] }: PromoteResponse): string[] {
+  return [
+    ...files
+      .filter(({ skipped }) => skipped.length > 0)
+      .map((file) => `${fileLabel(file)}: ${t.notPromoted(file.skipped.map(({ key }) => key).join(", "))}`),
+    ...earlierRollouts.map(({ number, obsolete }) => (obsolete ? t.obsoletePromotion : t.runningPromotion)(number)),
+  ];
+}
+
+interface Props {
+  env: string;
+  selection: Selection;
+  planned: PromoteResponse;
+  drafts: Draft[];
+  /** A warning about the selection. */
+  warning?: string;
+  /** The warnings of the server. */
+  warnings: string[];
+}
+
+function PromotionDialog({ env, selection, planned, drafts, warning, warnings }: Props) {
+  const [overrides, setOverrides] = useState(false);
+  const isProtected = planned.files.some((file) => file.codedWarnings?.some(({ code }) => PROTECTIONS.includes(code)));
+
+  const submit = async (message: string, plan: Plan, route: Route) => {
+    const path = api`envs/${env}/promote`;
+    const reviewed = { ...selection, message, digest: planned.digest, undoEmergency: overrides ? ["*"] : undefined };
+    if (route === "emergency") {
+      const { change } = await call<PromoteResponse>("POST", path, { body: { ...reviewed, mode: "draft" } });
+      if (!change) throw invalidInput(t.noDifferences);
+      return closeOnFailure(env, change, releaseInEmergency(env, change, message));
+    }
+    const body = {
+      ...reviewed,
+      rollout: isDefault(plan) ? undefined : toRolloutRequest(plan),
+      releaseAt: requireDueTime(plan),
+      reviewers: plan.reviewers ? splitList(plan.reviewers) : undefined,
+    };
+    let delivery: string | undefined;
+    const { outcome, change, rollout } = await mutate<PromoteResponse>("POST", path, {
+      body,
+      onWarning: (text) => (delivery = localize(text)),
+    });
+    if (!change && !rollout) throw invalidInput(t.noDifferences);
+    showToast(outcome === "released" ? t.released : t.saved, delivery);
+    if (rollout) return at.rollout(env, rollout);
+    return outcome === "released" && drafts.length === 1 ? at.file(drafts[0]!.file) : at.change(env, change!);
+  };
+  const notices = (
+    <>
+      {listRemarks(planned).map((remark) => (
+        <Notice tone="warning">{remark}</Notice>
+      ))}
+      <Warnings of={warnings} />
+      {isProtected && (
+        <Checkbox checked={overrides} onChange={() => setOverrides(!overrides)}>
+          {t.overrideProtection}
+        </Checkbox>
+      )}
+    </>
+  );
+  const blocked = isProtected && !overrides && t.promotionProtected;
+  const planAgain = () => reviewPromotion(env, selection, warning);
+  return <ReleaseDialog drafts={drafts} warning={warning} operation={{ notices, blocked, submit, planAgain }} />;
+}

@@ -2,6 +2,7 @@ import JSZip from "jszip/dist/jszip.min.js";
 import { deepEqual, rejects } from "node:assert/strict";
 import { test } from "node:test";
 import { readArchive } from "../../main/web/transfer/archive";
+import { listImportCommands } from "../../main/web/transfer/foreign-export";
 
 async function zip(files: Record<string, string>): Promise<Blob> {
   const writer = new JSZip();
@@ -23,9 +24,16 @@ test("a zip is read as an export or as one application's files, however it was p
   deepEqual(await list({}), []);
 });
 
-test("an export of Nacos or Apollo is refused with the command that imports it", async () => {
-  await rejects(list({ ".metadata.yml": "", "DEFAULT_GROUP/a.yaml": "" }), /environment import .* --from nacos/);
-  await rejects(list({ "apollo/shop/PRO/shop+default+application.properties": "" }), /--from apollo/);
+test("an export of Nacos or Apollo gets the command for each of its environments", async () => {
+  const commands = async (name: string, files: Record<string, string>) =>
+    listImportCommands((await readArchive(await zip(files))).foreign!, "prod", name);
+  deepEqual(await commands("Li's (1).zip", { ".metadata.yml": "", "DEFAULT_GROUP/a.yaml": "" }), [
+    "attune apply prod 'Li'\\''s (1).zip' --from nacos --dry-run",
+  ]);
+  deepEqual(await commands("-a.zip", { "t/shop/PRO/shop+default+a.yml": "", "t/shop/$(x)/shop+default+a.yml": "" }), [
+    "attune apply prod ./-a.zip --from apollo --source-env='$(x)' --dry-run",
+    "attune apply prod ./-a.zip --from apollo --source-env=PRO --dry-run",
+  ]);
 });
 
 test("a corrupt, truncated or oversized zip is refused", async () => {

@@ -509,8 +509,8 @@ export const en = {
     "New files get their settings too. History, canary rules and environment settings are not copied. Copying the value of a secret requires the “read-secret” permission.",
   cloneEnvironment: "Clone environment",
   importHelp: "Choose several files, or one zip.",
-  foreignExport: (system: string) =>
-    `This is an export of ${system}. Import it with the CLI: attune environment import ENV FILE.zip --from ${system.toLowerCase()}`,
+  foreignExport: (system: string) => `This is an export of ${system}. Import it with the CLI.`,
+  foreignExportHelp: "Run one command in the folder of the zip file. Check its plan, then repeat it without --dry-run.",
   storeAsBinary: "Store as binary",
   binaryHelp: "These files are not UTF-8 or UTF-16 text. A binary file has no keys, and is not stored as a secret.",
   binaryContent: (bytes: number) => `Binary content, ${many(bytes, "byte")}`,

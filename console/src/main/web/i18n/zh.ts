@@ -494,8 +494,8 @@ export const zh: Words = {
   cloneHelp: "新文件会连同其设置一起复制。历史、灰度规则和环境设置不会复制。复制密文需要“read-secret”权限。",
   cloneEnvironment: "克隆环境",
   importHelp: "请选择多个文件，或一个 zip 压缩包。",
-  foreignExport: (system) =>
-    `这是 ${system} 的导出文件。请使用命令行导入：attune environment import ENV FILE.zip --from ${system.toLowerCase()}`,
+  foreignExport: (system) => `这是 ${system} 的导出文件。请使用命令行导入。`,
+  foreignExportHelp: "在 zip 文件所在目录运行其中一条命令。确认计划后，去掉 --dry-run 再运行一次。",
   storeAsBinary: "以二进制格式保存",
   binaryHelp: "这些文件不是 UTF-8 或 UTF-16 文本。二进制文件没有配置项，也不会加密保存。",
   binaryContent: (bytes) => `二进制内容，${bytes} 字节`,

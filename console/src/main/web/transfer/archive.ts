@@ -3,6 +3,7 @@ import type { Coordinate, FileSettings } from "../api/types";
 import { readUpload } from "../components/transfer";
 import { decodeContent, type Content } from "../text/content";
 import { t } from "../i18n/words";
+import { findForeignExport, type ForeignExport } from "./foreign-export";
 
 const MANIFEST = "attune.json";
 
@@ -22,6 +23,8 @@ export interface Archive {
   copySecrets?: boolean;
   /** Whether environment-specific keys are left out, as for a clone in another environment. */
   skipEnvironmentKeys?: boolean;
+  /** Present, without any files, for an export that only the CLI converts. */
+  foreign?: ForeignExport;
   files: ArchivedFile[];
 }
 
@@ -34,8 +37,8 @@ interface Manifest {
 export async function readArchive(zip: Blob): Promise<Archive> {
   const { unzip } = await import("./zip");
   let entries = (await unzip(zip)).map(([path, bytes]) => ({ path: path.split("/"), content: decodeContent(bytes) }));
-  const system = entries.map(({ path }) => findOtherSystem(path.at(-1) ?? "")).find(Boolean);
-  if (system) throw invalidInput(t.foreignExport(system));
+  const foreign = findForeignExport(entries.map(({ path }) => path));
+  if (foreign) return { foreign, files: [] };
   const isManifest = ({ path }: { path: string[] }) => path.join("/") === MANIFEST;
   const isExport = () =>
     entries.every((entry) => isManifest(entry) || entry.path.length >= 3) &&
@@ -55,13 +58,6 @@ export async function readArchive(zip: Blob): Promise<Archive> {
       return { application, cluster, file, content, settings: settings.get(`${application}/${file}`) };
     });
   return { from: manifest.environment, files };
-}
-
-/** Returns the config server whose exports contain a file with this name. Only the CLI converts them. */
-function findOtherSystem(name: string): string | undefined {
-  if (/^\.meta(data)?\.ya?ml$/.test(name)) return "Nacos";
-  if (/^[^+]+\+[^+]+\+[^+]+$|\.appnamespace\.metadata$/.test(name)) return "Apollo";
-  return undefined;
 }
 
 /** Reads one zip, or several plain files. */

@@ -6,12 +6,15 @@ import type { Coordinate } from "../api/types";
 import { ApplicationFields, readDetails } from "../components/new-file";
 import { ReleaseDialog } from "../release/release-dialog";
 import { looksBinary } from "../text/content";
+import { Snippet } from "../ui/card";
 import { FormDialog, openDialog } from "../ui/dialog";
 import { Checkbox, Field } from "../ui/fields";
 import { FormValues } from "../ui/form";
 import { ErrorNotice } from "../ui/shown";
+import { Notice } from "../ui/status";
 import { t } from "../i18n/words";
 import { exportPath, readArchive, readPickedFiles, type Archive, type ArchivedFile } from "./archive";
+import { listImportCommands, type ForeignExport } from "./foreign-export";
 import { planImport, runImport } from "./import-plan";
 import { fileLabel } from "../api/files";
 
@@ -22,6 +25,7 @@ const sharedName = ({ application, file }: ArchivedFile) => (application ? `${ap
 export function ImportDialog({ initial }: { initial: Partial<Coordinate> }) {
   const [picked, setPicked] = useState<File[]>();
   const { value: archive, problem } = useReading(picked, () => readPickedFiles(picked ?? []), ONCE);
+  const foreign = archive?.foreign;
   const applications = [...new Set(archive?.files.flatMap(({ application }) => application ?? []))];
   const notText = new Set(
     archive?.files
@@ -36,13 +40,18 @@ export function ImportDialog({ initial }: { initial: Partial<Coordinate> }) {
     return reviewImport({ ...archive, files }, values, () => Promise.resolve(readDetails(values)));
   };
   return (
-    <FormDialog title={t.importFiles} action={t.review} blocked={!archive && t.importHelp} onSubmit={submit}>
+    <FormDialog
+      title={t.importFiles}
+      action={t.review}
+      blocked={foreign ? t.foreignExport(foreign.system) : !archive && t.importHelp}
+      onSubmit={submit}
+    >
       <Field
         type="file"
         required
         multiple
         label={t.files}
-        help={archive && [t.fileCount(archive.files.length), ...applications].join(" · ")}
+        help={foreign ? undefined : archive && [t.fileCount(archive.files.length), ...applications].join(" · ")}
         onChange={(event) => setPicked([...(event.currentTarget.files ?? [])])}
       />
       {problem && <ErrorNotice problem={problem} />}
@@ -57,13 +66,40 @@ export function ImportDialog({ initial }: { initial: Partial<Coordinate> }) {
           <small>{t.binaryHelp}</small>
         </fieldset>
       )}
-      <ApplicationFields
-        initial={{ ...initial, application: initial.application ?? applications[0] }}
-        environmentOnly={applications.length > 1}
-      />
+      {foreign ? (
+        <ImportCommands foreign={foreign} file={picked?.[0]?.name ?? ""} initialEnv={initial.environment} />
+      ) : (
+        <ApplicationFields
+          initial={{ ...initial, application: initial.application ?? applications[0] }}
+          environmentOnly={applications.length > 1}
+        />
+      )}
       {archive?.from && <Checkbox name="copySecrets">{t.copySecrets}</Checkbox>}
       {applications.length > 0 && <small>{t.cloneHelp}</small>}
     </FormDialog>
+  );
+}
+
+/** Shows the CLI commands that import the export of another config server. */
+function ImportCommands({
+  foreign,
+  file,
+  initialEnv = "",
+}: {
+  foreign: ForeignExport;
+  file: string;
+  initialEnv?: string;
+}) {
+  const [env, setEnv] = useState(initialEnv);
+  return (
+    <>
+      <Notice tone="warning">{t.foreignExport(foreign.system)}</Notice>
+      <Field label={t.environment} value={env} onInput={(event) => setEnv(event.currentTarget.value)} />
+      {listImportCommands(foreign, env.trim() || "ENV", file).map((command) => (
+        <Snippet key={command} text={command} />
+      ))}
+      <small>{t.foreignExportHelp}</small>
+    </>
   );
 }
 

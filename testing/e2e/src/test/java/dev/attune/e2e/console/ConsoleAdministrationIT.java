@@ -11,11 +11,14 @@ import dev.attune.client.config.Config;
 import dev.attune.harness.junit.Needs;
 import dev.attune.model.AttuneVersion;
 import dev.attune.model.config.InstanceSpec;
+import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -180,6 +183,22 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.click("Next page");
 
         browser.sees("the last needle");
+    }
+
+    @Test
+    void import_showsTheCommandForAnExportOfApollo() throws Exception {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("team/shop/PRO/shop+default+application.properties"));
+        }
+        browser.open("envs/foreign/apps/shop");
+        browser.click("Import files");
+        browser.page()
+                .locator("[type=file]")
+                .setInputFiles(new FilePayload("apollo.zip", "application/zip", bytes.toByteArray()));
+        browser.sees("attune apply foreign apollo.zip --from apollo --dry-run");
+        browser.fill("Environment", "prod");
+        browser.sees("attune apply prod apollo.zip");
     }
 
     @Test

@@ -58,6 +58,7 @@ final class ApolloExport implements SourceSystem.Reader {
                                 + each.environment + ")");
             }
         }
+        new StarterAdvisor(builder.build()).adviseApollo().forEach(builder::note);
         return builder.build();
     }
 

@@ -50,6 +50,7 @@ final class NacosExport implements SourceSystem.Reader {
                 put(builder, path, each.getValue(), described.get(path));
             }
         }
+        new StarterAdvisor(builder.build()).adviseNacos().forEach(builder::note);
         return builder.build();
     }
 

@@ -91,7 +91,11 @@ final class SpringRepository implements SourceSystem.Reader {
                 builder.skip(
                         each.path,
                         "belongs to profile " + parts.profile() + " of " + parts.application() + " (import it with "
-                                + adviseProfile(options, chosen, parts.profile()) + ")");
+                                + adviseProfile(options, chosen, parts.profile()) + ")"
+                                + (parts.guessed()
+                                        ? ", or is an application of its own (import it with --application " + each.stem
+                                                + ")"
+                                        : ""));
                 continue;
             }
             if (parts.guessed())

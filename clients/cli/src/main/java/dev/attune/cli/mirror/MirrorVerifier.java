@@ -6,6 +6,7 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.apply.PlannedFile;
 import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.migration.SkippedFile;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
@@ -37,8 +38,11 @@ public final class MirrorVerifier {
     private final Map<String, String> publicOwners = new HashMap<>();
     private final Map<String, EffectiveResponse> effective = new HashMap<>();
 
-    /** @param compared the number of the old server's responses */
-    public record Report(int compared, List<FileProblem> differences) {
+    /**
+     * @param compared the number of the old server's responses
+     * @param leftOut the files that the import leaves out
+     */
+    public record Report(int compared, List<FileProblem> differences, List<SkippedFile> leftOut) {
         /** Returns one line for each difference, and a summary. */
         public String describe() {
             return differences.stream()
@@ -90,7 +94,7 @@ public final class MirrorVerifier {
             }
         }
         unmatched.forEach(each -> differences.add(new FileProblem(PlannedFile.pathOf(each), "only in Attune")));
-        return new Report(responses.size(), differences);
+        return new Report(responses.size(), differences, source.skipped());
     }
 
     private String rename(String name) {

@@ -70,7 +70,7 @@ public final class SpringVerifier {
                 .filter(each -> applications.contains(
                         each.path().substring(0, each.path().indexOf('/'))))
                 .forEach(differences::add);
-        return new MirrorVerifier.Report(compared, differences);
+        return new MirrorVerifier.Report(compared, differences, source.skipped());
     }
 
     /** Returns the keys whose secret only the config server could have confirmed. */

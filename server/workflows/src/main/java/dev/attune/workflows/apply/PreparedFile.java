@@ -28,6 +28,7 @@ import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -212,15 +213,21 @@ record PreparedFile(
     List<CodedWarning> listWarnings() {
         List<CodedWarning> warnings = new ArrayList<>(effects.warnings);
         ForeignCiphers ciphers = secrets.ciphers();
-        String command = "attune set " + file + " KEY --secret -f -";
         if (needsRelease() && !ciphers.unset().isEmpty())
-            warnings.add(WarningCode.CIPHER_NOT_DECRYPTED.with("clients get the {cipher} value of "
-                    + String.join(", ", ciphers.unset()) + " undecrypted, until you run: " + command));
-        if (!ciphers.changed().isEmpty())
             warnings.add(WarningCode.CIPHER_NOT_DECRYPTED.with(
-                    "the source has a new {cipher} value for " + String.join(", ", ciphers.changed())
-                            + ", but the secret in Attune stays. To change it, run: " + command));
+                    "clients get the {cipher} value of " + String.join(", ", ciphers.unset())
+                            + " undecrypted, until you run: " + describeSet(ciphers.unset())));
+        if (!ciphers.changed().isEmpty())
+            warnings.add(WarningCode.CIPHER_NOT_DECRYPTED.with("the source has a new {cipher} value for "
+                    + String.join(", ", ciphers.changed()) + ", but the secret in Attune stays. To change it, run: "
+                    + describeSet(ciphers.changed())));
         return warnings;
+    }
+
+    /** Returns the command that sets a secret. It names the key if there is only one, and a shell takes it as it is. */
+    private String describeSet(Collection<String> keys) {
+        String key = String.join(" ", keys);
+        return "attune set " + file + " " + (key.matches("\\w[\\w.-]*") ? key : "KEY") + " --secret -f -";
     }
 
     /** Returns the keys of the secrets that a release would create without a value. */

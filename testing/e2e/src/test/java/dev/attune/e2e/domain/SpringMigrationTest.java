@@ -51,7 +51,7 @@ final class SpringMigrationTest extends SharedNodeFixture {
     void ciphertext_isServedUntilASecretIsSet_whichThenStays(String sample) throws IOException {
         String[] parts = sample.split("\\|", 2);
         edit("orders." + parts[0], parts[1]);
-        assertThat(apply(0, "")).contains("value of pw undecrypted");
+        assertThat(apply(0, "")).contains("value of pw undecrypted", " pw --secret -f -");
         assertThat(readValues("")).contains("{cipher}");
 
         assertThat(setSecret(parts[0] + " pw hunter2")).doesNotContain("warning");
@@ -154,5 +154,17 @@ final class SpringMigrationTest extends SharedNodeFixture {
         } finally {
             server.stop(0);
         }
+    }
+
+    @Test
+    void serviceThatLooksLikeAProfile_isNamedByVerify() throws IOException {
+        edit("product.yml", "size: 1\n");
+        edit("product-composite.yml", "size: 2\n");
+        assertThat(apply(0, "")).contains("--application product-composite");
+        assertThat(apply(0, " --verify"))
+                .contains("Differences: 0.", "Left out of the import:\n  product-composite.yml: ");
+
+        apply(0, " --application product-composite");
+        assertThat(apply(0, " --application product-composite --verify")).doesNotContain("Left out");
     }
 }

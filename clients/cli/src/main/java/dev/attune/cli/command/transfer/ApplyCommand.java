@@ -214,7 +214,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                         : new SpringConfigServer(mirror.configService, mirror.readCredential(context)));
         MirrorVerifier.Report report =
                 verifier.verify(origin.read().files(), ExportDownload.read(client, environment, ""));
-        context.answer(CliJson.tree(report), report::describe);
+        PlanText.printVerification(context, report);
         if (!verifier.listUnchecked().isEmpty())
             context.terminal()
                     .say("Secrets are compared only with --config-service. Not checked: "

@@ -11,7 +11,6 @@ import dev.attune.cli.mirror.ApolloPortal;
 import dev.attune.cli.mirror.MirrorVerifier;
 import dev.attune.cli.mirror.NacosServer;
 import dev.attune.cli.mirror.SourceServer;
-import dev.attune.cli.output.CliJson;
 import dev.attune.cli.repository.GitCheckout;
 import dev.attune.model.text.UrlCredentials;
 import java.io.IOException;
@@ -96,7 +95,7 @@ final class MirrorSource implements ApplySource {
             throw new IllegalArgumentException(
                     "nothing was compared, because the source has no configuration in " + part()
                             + " (expected: --source-env with the ID of a Nacos namespace, or an Apollo environment that the token may read)");
-        context.answer(CliJson.tree(report), report::describe);
+        PlanText.printVerification(context, report);
         return report.differences().isEmpty() ? 0 : ApplyCommand.DRIFT;
     }
 

@@ -7,11 +7,13 @@ import dev.attune.api.apply.SourceChange;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.apply.PlannedFile;
+import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FailedRelease;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.migration.SkippedFile;
+import dev.attune.cli.mirror.MirrorVerifier;
 import dev.attune.cli.output.CliJson;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -137,5 +139,14 @@ final class PlanText {
                 .sorted(Comparator.comparing(SkippedFile::reason))
                 .map(each -> "  " + each.path() + ": " + each.reason() + "\n")
                 .collect(Collectors.joining("", "\n" + heading + "\n", ""));
+    }
+
+    /** Prints the result of {@code --verify}. Scripts read each line of the standard output as a difference, so the rest goes to stderr. */
+    static void printVerification(CommandContext context, MirrorVerifier.Report report) {
+        context.answer(CliJson.tree(report), report::describe);
+        if (!context.json() && !report.leftOut().isEmpty())
+            context.terminal()
+                    .say(listSkipped("Left out of the import:", report.leftOut())
+                            .strip());
     }
 }

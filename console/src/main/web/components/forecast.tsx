@@ -10,11 +10,16 @@ import { EFFECT_TONES } from "./instances";
 
 type Row = NonNullable<VoteResponse["forecast"]>[number];
 
+/** The fixed prefixes with which instances send the warnings that must not fail a released pipeline. */
+const WARNING_PREFIX = /^(not checked: |a placeholder stays unresolved, |needs a new build, |removed, but )/;
+
+const hasWarning = (row: Row) => row.warning || WARNING_PREFIX.test(row.detail);
+
 /** The vote of the running instances on unpublished content, and what each changed key would do. */
 export function Forecast({ vote }: { vote: VoteResponse }) {
   const { outcome, summary, forecast = [] } = vote;
   const gaps = vote.codedWarnings?.map(({ message }) => message) ?? vote.gaps ?? [];
-  const warns = gaps.length > 0 || forecast.some((row) => row.warning);
+  const warns = gaps.length > 0 || forecast.some(hasWarning);
   const tone = outcome === "rejected" ? "failed" : warns ? "warning" : outcome === "accepted" ? "done" : "idle";
   return (
     <>
@@ -52,5 +57,5 @@ export function LiveForecast({ of: { value, problem } }: { of: Live<VoteResponse
 function ForecastPill({ row }: { row: Row }) {
   if (row.effect === "unchecked") return <Pill tone="warning" label={t.uncheckedKey} />;
   const effect = row.effect as KeyStatus["effect"];
-  return <Pill tone={row.warning ? "warning" : EFFECT_TONES[effect]} label={t.keyEffect[effect]} />;
+  return <Pill tone={hasWarning(row) ? "warning" : EFFECT_TONES[effect]} label={t.keyEffect[effect]} />;
 }

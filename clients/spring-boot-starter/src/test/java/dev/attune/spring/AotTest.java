@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
+import dev.attune.model.config.KeyStatus;
 import dev.attune.spring.aot.GeneratedApplication;
 import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
@@ -65,6 +66,8 @@ class AotTest {
         compile(sources, classes);
 
         server.put("test", "generated", "application.yaml", "greeting: hello\npool.size: 5\nmail.sender: me\n");
+        String switches = "audit.enabled: true\nexport.enabled: true\nspring.threads.virtual.enabled: true\n";
+        server.put("test", "generated", "switches.yaml", switches + "cache.enabled: true");
         ProcessLauncher launcher = ProcessLauncher.java(
                         List.of("-XX:TieredStopAtLevel=1", "-Dspring.aot.enabled=true"),
                         classes + File.pathSeparator + resources + File.pathSeparator + CLASS_PATH,
@@ -75,6 +78,14 @@ class AotTest {
             assertThat(application.awaitValue("reads ", TIMEOUT)).isEqualTo("hello 5 me");
             server.put("test", "generated", "application.yaml", "greeting: hi\npool.size: 6\nmail.sender: you\n");
             assertThat(application.awaitValue("reads ", TIMEOUT)).isEqualTo("hi 6 you");
+
+            assertThat(application.output())
+                    .contains(
+                            "#audit ignores audit.enabled", "#export ignores export.enabled", "virtual threads ignores")
+                    .doesNotContain("#cache");
+            server.put("test", "generated", "switches.yaml", switches + "cache.enabled: false");
+            String warning = KeyStatus.CONDITION_FIXED + GeneratedApplication.class.getName() + "#cache";
+            Started.awaitInstances(server, "generated", list -> list.contains(warning));
         }
     }
 

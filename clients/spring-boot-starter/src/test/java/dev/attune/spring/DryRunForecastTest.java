@@ -40,6 +40,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 
 /** A dry run through the server forecasts the status that each key has after the release. */
 @Timeout(120)
@@ -175,6 +176,36 @@ final class DryRunForecastTest {
         @Bean
         StringBuilder signer(Signing signing) {
             return new StringBuilder(signing.secret);
+        }
+    }
+
+    @Lazy
+    static class Report {
+        @Value("${report.title:none}")
+        String title = "";
+
+        @Value("#{@helper.length() + ${report.extra:0}}")
+        int extra;
+
+        final int rows;
+
+        Report(@Value("${report.rows}") int rows) {
+            this.rows = rows;
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import(Report.class)
+    static class LazyApplication {
+        @Bean
+        StringBuilder helper() {
+            return new StringBuilder();
+        }
+
+        @Bean
+        StringBuilder neverUsed(@Value("${timeout}") int timeout) {
+            return new StringBuilder(timeout);
         }
     }
 
@@ -419,5 +450,63 @@ final class DryRunForecastTest {
                     .contains("zone unknown", "zo not_read! ");
             assertThat(context.getBean(Checkout.class).greeting).isEqualTo("hi");
         }
+    }
+
+    @Test
+    void valuesOfLazyBeans_areValidatedWithoutCreatingThem() throws Exception {
+        server.put(Started.ENVIRONMENT, "lazy", FILE, "{report: {rows: 7, title: a}, timeout: 5s}");
+        try (var context = Started.app(server, "lazy", LazyApplication.class, "spring.main.lazy-initialization=true")) {
+            assertThat(server.assertRefused(Started.ENVIRONMENT, "lazy", FILE, "{report.rows: many, timeout: 5s}"))
+                    .contains("@Value of", "many");
+            assertThat(vote("lazy", "timeout: 5s").summary()).contains("rejected", "report.rows");
+
+            String valid = "{report: {rows: 8, extra: 1}, timeout: 6s}";
+            VoteResponse vote = vote("lazy", valid);
+            assertThat(describe(vote))
+                    .containsExactly("report.extra live", "report.rows live", "report.title live", "timeout live");
+            assertThat(findDetail(vote, "report.extra")).startsWith(KeyStatus.NOT_CHECKED);
+            assertThat(findDetail(vote, "report.title")).startsWith(ChangeForecast.REMOVED_BUT_READ);
+            assertThat(vote("lazy", "report.rows: 7").outcome())
+                    .as("the removal of a key whose bean never worked")
+                    .isEqualTo("accepted");
+
+            Started.release(server, context, valid);
+            assertThat(Started.awaitStatus(context, "report.rows", KeyStatus.Effect.LIVE))
+                    .endsWith("once that bean is created");
+            assertThat(context.getBeanFactory().getSingletonNames()).doesNotContain(Report.class.getName(), "helper");
+            assertThat(context.getBean(Report.class).rows).isEqualTo(8);
+            Started.release(server, context, valid.replace("8", "9"));
+            Started.awaitStatus(context, "report.rows", KeyStatus.Effect.RESTART_REQUIRED);
+        }
+    }
+
+    @Test
+    void unsetVariable_isNamed_withoutFailingReleasedPipelines() throws Exception {
+        try (var context = run("unset", "shop.labels: {old: 'a ${KNOWN_TEMPLATE}'}")) {
+            String text =
+                    """
+                    shop.labels: {host: 'http://${QUOTA_HOST}/', old: 'b ${KNOWN_TEMPLATE}',
+                      fallback: '${QUOTA_PORT:80}', template: 'Hello ${who}'}
+                    """;
+            String warning = KeyStatus.VARIABLE_UNSET + "QUOTA_HOST";
+            VoteResponse vote = vote("unset", text);
+            assertThat(findDetail(vote, "shop.labels.host")).startsWith(warning);
+            assertThat(vote.forecast()).hasSize(4).noneMatch(VoteResponse.Key::warning);
+
+            Started.release(server, context, text + "shop.hosts: ['${PATH}', '$${LITERAL}', '{secret}a${PART_OF_IT}']");
+            assertThat(Started.awaitStatus(context, "shop.labels.host", KeyStatus.Effect.LIVE))
+                    .startsWith(warning);
+            assertThat(context.getBean(Config.class).keyStatuses())
+                    .filteredOn(each -> each.detail().startsWith(KeyStatus.VARIABLE_UNSET))
+                    .hasSize(1);
+        }
+    }
+
+    private static String findDetail(VoteResponse vote, String key) {
+        return Objects.requireNonNull(vote.forecast()).stream()
+                .filter(each -> each.key().equals(key))
+                .findFirst()
+                .orElseThrow()
+                .detail();
     }
 }

@@ -11,6 +11,7 @@ import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,5 +78,23 @@ class StartupChecksTest {
             until(() -> "blue".equals(context.getEnvironment().getProperty("color")));
             assertThat(context.getBean(Config.class).snapshot().files()).containsOnlyKeys("one.yaml", "one-blue.yaml");
         }
+    }
+
+    /** The command line advises such imports for Apollo's namespaces and Nacos's dataIds. */
+    @Test
+    void laterLocationWins_unlessAnEarlierOneHasAVariantForTheProfile(TestServer server) {
+        server.put("test", "moved", "application.properties", "timeout=1\nsize=1");
+        server.put("test", "moved", "TEAM.rpc.properties", "timeout=2\nbatch=3");
+        server.put("test", "moved", "TEAM.rpc-dev.properties", "size=2");
+        server.put("test", "moved", "application-dev.properties", "url=u");
+        String imports =
+                "spring.config.import=attune:application-dev.properties,attune:TEAM.rpc.properties,attune:application.properties";
+        Map.of("other", "1 3 1 u", "dev", "1 3 2 u").forEach((profile, values) -> {
+            try (var context = app(server, "moved", Application.class, imports, "spring.profiles.active=" + profile)) {
+                assertThat(context.getEnvironment().resolvePlaceholders("${timeout} ${batch} ${size} ${url}"))
+                        .as(profile)
+                        .isEqualTo(values);
+            }
+        });
     }
 }

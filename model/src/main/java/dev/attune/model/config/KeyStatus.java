@@ -24,6 +24,15 @@ public record KeyStatus(String key, Effect effect, String detail) {
     /** Starts the detail of a key that a profile's document overrides in the same file. The profile follows. */
     public static final String BY_PROFILE_DOCUMENT = "a profile's document sets it; change it with --profile ";
 
+    /** Starts the detail of a key for which a validation was skipped, as in {@link #NOT_VALIDATED}. */
+    public static final String NOT_CHECKED = "not checked: ";
+
+    /** Starts the detail of a key whose value names environment variables that the instance lacks. */
+    public static final String VARIABLE_UNSET = "a placeholder stays unresolved, because the instance lacks ";
+
+    /** Starts the detail of a key whose value contradicts a condition that ahead-of-time processing has decided. */
+    public static final String CONDITION_FIXED = "needs a new build, which decides the condition of ";
+
     /** The maximum length of a key, in characters. */
     public static final int KEY_LENGTH_MAX = 256;
 

@@ -4,12 +4,12 @@ import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.warnings.WarningCode;
+import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,15 +88,18 @@ public final class KeyStatusReport {
 
     /** Returns one line for each effect, with the keys that have it, and then the warnings. */
     public static List<String> describeEffects(OutcomeResponse outcome) {
+        List<OutcomeResponse.Key> warned = outcome.keys().stream()
+                .filter(KeyStatusReport::isWarning)
+                .limit(WARNINGS_MAX)
+                .toList();
         Map<String, List<String>> groups = new LinkedHashMap<>();
         for (var each : outcome.keys()) {
             String heading = KeyEffectText.label(each.effect(), each.detail()) + " on " + each.instances() + " of "
                     + outcome.instances() + " instances";
-            groups.computeIfAbsent(heading, none -> new ArrayList<>()).add(KeyEffectText.keyWithDetail(each));
+            groups.computeIfAbsent(heading, none -> new ArrayList<>())
+                    .add(warned.contains(each) ? each.key() : KeyEffectText.keyWithDetail(each));
         }
-        Stream<String> warnings = outcome.keys().stream()
-                .filter(KeyStatusReport::isWarning)
-                .limit(WARNINGS_MAX)
+        Stream<String> warnings = warned.stream()
                 .map(each -> SafeText.line("warning: " + each.key() + ": " + KeyEffectText.describe(each.effect())
                         + " (" + each.detail() + ")"));
         return Stream.concat(
@@ -108,14 +111,9 @@ public final class KeyStatusReport {
 
     /** Returns whether a dry run warns of this status. An unread key without a hint may be one that the write has removed. */
     private static boolean isWarning(OutcomeResponse.Key status) {
-        return Stream.of(
-                        "did you mean",
-                        "deprecated",
-                        "removed, but",
-                        "expected one of",
-                        "the gateway expects",
-                        KeyStatus.NOT_VALIDATED)
-                .anyMatch(status.detail()::startsWith);
+        return ForecastText.findCodeInDetail(status.detail()).isPresent()
+                || Stream.of("did you mean", "deprecated", "expected one of", "the gateway expects")
+                        .anyMatch(status.detail()::startsWith);
     }
 
     /** Polls the outcome of a release until all instances have applied or rejected it, or the timeout has passed. */

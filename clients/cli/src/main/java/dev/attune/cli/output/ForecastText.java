@@ -17,6 +17,12 @@ import java.util.stream.Collectors;
 
 /** Formats the vote of a dry run for people. */
 public final class ForecastText {
+    private static final Map<String, WarningCode> CODES_BY_PREFIX = Map.of(
+            KeyStatus.NOT_CHECKED, WarningCode.KEY_NOT_CHECKED,
+            KeyStatus.VARIABLE_UNSET, WarningCode.VARIABLE_UNSET,
+            KeyStatus.CONDITION_FIXED, WarningCode.CONDITION_FIXED,
+            ChangeForecast.REMOVED_BUT_READ, WarningCode.KEY_REMOVED);
+
     private ForecastText() {}
 
     /** Returns the summary, one line for each key, and the warnings that are new to the log. They come last, where a long output ends. */
@@ -51,10 +57,16 @@ public final class ForecastText {
         return found;
     }
 
+    /** Returns the warning that an instance has put into the detail of a status, where it does not fail released pipelines. */
+    public static Optional<WarningCode> findCodeInDetail(String detail) {
+        return CODES_BY_PREFIX.entrySet().stream()
+                .filter(each -> detail.startsWith(each.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
     private static Optional<WarningCode> findCode(VoteResponse.Key key) {
-        if (!key.warning())
-            return Optional.of(WarningCode.KEY_NOT_CHECKED)
-                    .filter(code -> key.detail().startsWith(KeyStatus.NOT_VALIDATED));
+        if (!key.warning() || key.detail().startsWith(KeyStatus.CONDITION_FIXED)) return findCodeInDetail(key.detail());
         return Optional.of(
                 switch (key.effect()) {
                     case VoteResponse.UNCHECKED -> WarningCode.KEY_NOT_CHECKED;

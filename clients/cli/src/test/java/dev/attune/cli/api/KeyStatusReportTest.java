@@ -16,6 +16,7 @@ final class KeyStatusReportTest {
                 new OutcomeResponse.Key("host", "live", 1, "removed, but the application reads it"));
 
         assertThat(KeyStatusReport.describeEffects(new OutcomeResponse(2, 1, 1, 0, List.of(), 0, keys, null, null)))
+                .contains("not read on 1 of 1 instances: sise, tries")
                 .filteredOn(line -> line.startsWith("warning"))
                 .containsExactly(
                         "warning: sise: not read (did you mean size?)",

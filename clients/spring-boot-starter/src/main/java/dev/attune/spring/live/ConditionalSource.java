@@ -74,14 +74,19 @@ record ConditionalSource(
         MergedAnnotations annotations = MergedAnnotations.from(element);
         Set<ConfigurationPropertyName> keys = new HashSet<>();
         if (annotations.isPresent(ConditionalOnExpression.class)) return keys;
-        for (MergedAnnotation<?> each : annotations) {
-            if (!PROPERTY_ANNOTATIONS.contains(each.getType().getName())) continue;
-            String prefix = each.getString("prefix").strip();
-            if (!prefix.isEmpty() && !prefix.endsWith(".")) prefix += ".";
-            for (String attribute : List.of("name", "value"))
-                for (String key : each.getStringArray(attribute)) keys.add(PropertyDiff.nameOf(prefix + key));
-        }
+        for (MergedAnnotation<?> each : annotations) listKeys(each).forEach(key -> keys.add(PropertyDiff.nameOf(key)));
         return keys;
+    }
+
+    /** Returns the keys that an annotation tests; none unless it is a condition on named properties. */
+    static List<String> listKeys(MergedAnnotation<?> annotation) {
+        if (!PROPERTY_ANNOTATIONS.contains(annotation.getType().getName())) return List.of();
+        String prefix = annotation.getString("prefix").strip();
+        String dot = prefix.isEmpty() || prefix.endsWith(".") ? "" : ".";
+        return Stream.of("name", "value")
+                .flatMap(attribute -> Arrays.stream(annotation.getStringArray(attribute)))
+                .map(key -> prefix + dot + key)
+                .toList();
     }
 
     /** Returns false if none of these keys can turn this source on or off. */

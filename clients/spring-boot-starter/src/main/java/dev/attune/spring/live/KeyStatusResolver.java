@@ -54,7 +54,7 @@ final class KeyStatusResolver {
     /** @param queried tests whether a listener asked the event about a key */
     List<KeyStatus> resolve(ReleaseAttempt attempt, Predicate<String> queried) {
         return resolve(attempt, queried, valuesInUse).stream()
-                .map(status -> addWarning(attempt.diff(), status).toStatus())
+                .map(status -> addWarnings(attempt, status).toStatus())
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
@@ -111,7 +111,7 @@ final class KeyStatusResolver {
     /** Returns what {@link #resolve} would report after an attempt that the steps have only forecast, and remembers nothing. */
     List<ChangeForecast.Entry> forecastChange(ReleaseAttempt attempt) {
         return resolve(attempt, key -> false, new HashMap<>(valuesInUse)).stream()
-                .map(status -> markUnchecked(attempt, addWarning(attempt.diff(), status)))
+                .map(status -> markUnchecked(attempt, addWarnings(attempt, status)))
                 .toList();
     }
 
@@ -128,6 +128,10 @@ final class KeyStatusResolver {
                 .map(reason -> new ChangeForecast.Entry(
                         new KeyStatus(status.key(), Effect.UNKNOWN, reason + rest), ChangeForecast.Warning.UNCHECKED))
                 .orElse(entry);
+    }
+
+    private ChangeForecast.Entry addWarnings(ReleaseAttempt attempt, KeyStatus status) {
+        return attempt.remarks().addTo(addWarning(attempt.diff(), status), attempt.diff());
     }
 
     private ChangeForecast.Entry addWarning(PropertyDiff diff, KeyStatus status) {
@@ -272,6 +276,9 @@ final class KeyStatusResolver {
         if (names.stream().anyMatch(name -> !attempt.readers(name).isEmpty()))
             return new Finding("", Effect.UNKNOWN, "read from the Environment; the next lookup gets the new value");
         if (reads.isFull()) return new Finding("", Effect.UNKNOWN, "the application reads too many keys to track");
-        return new Finding("", Effect.NOT_READ, "");
+        return attempt.remarks()
+                .findFutureReader(names)
+                .map(reader -> new Finding("", Effect.LIVE, reader))
+                .orElse(new Finding("", Effect.NOT_READ, ""));
     }
 }

@@ -9,7 +9,6 @@ import dev.attune.spring.source.PropertyDiff;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -78,16 +77,11 @@ public final class LiveValues implements BeanPostProcessor {
 
     @Override
     public Object postProcessBeforeInitialization(Object bean, String beanName) {
-        List<ValueInjectionPoint> points =
-                new ArrayList<>(byType.computeIfAbsent(bean.getClass(), ValueInjectionPoint::ofClass));
         BeanDefinition definition =
                 factory.containsBeanDefinition(beanName) ? factory.getMergedBeanDefinition(beanName) : null;
         Method factoryMethod = definition == null ? null : PropertiesBean.factoryMethodOf(definition);
-        if (factoryMethod != null) {
-            // Spring does not inject the constructor that a factory method calls.
-            points.removeIf(point -> point.member() instanceof Constructor<?>);
-            points.addAll(ValueInjectionPoint.ofFactoryMethod(factoryMethod));
-        }
+        List<ValueInjectionPoint> points = ValueInjectionPoint.ofBean(
+                byType.computeIfAbsent(bean.getClass(), ValueInjectionPoint::ofClass), factoryMethod);
         if (points.isEmpty()) return bean;
         removeCollected();
         beans.add(
@@ -97,6 +91,14 @@ public final class LiveValues implements BeanPostProcessor {
 
     private void removeCollected() {
         for (Reference<?> each = collected.poll(); each != null; each = collected.poll()) beans.remove(each);
+    }
+
+    /** Returns the names of the beans that have a tracked instance. */
+    Set<String> listBeans() {
+        return beans.stream()
+                .filter(bean -> bean.get() != null)
+                .map(bean -> bean.name)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the number of tracked beans. */

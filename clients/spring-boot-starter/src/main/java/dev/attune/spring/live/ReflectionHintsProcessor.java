@@ -1,8 +1,12 @@
 package dev.attune.spring.live;
 
+import dev.attune.spring.source.AttuneProperties;
+import dev.attune.spring.source.AttuneRestartProperties;
+import dev.attune.spring.source.AttuneSignalProperties;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.ReflectionHints;
@@ -21,6 +25,10 @@ final class ReflectionHintsProcessor implements BeanFactoryInitializationAotProc
         Set<Field> fields = new HashSet<>();
         Set<Method> methods = new HashSet<>();
         Set<Class<?>> seen = new HashSet<>();
+        // The check for ignored settings reads their fields.
+        for (Class<?> each :
+                List.of(AttuneProperties.class, AttuneSignalProperties.class, AttuneRestartProperties.class))
+            addMembers(each, fields, methods, seen);
         for (String name : factory.getBeanDefinitionNames()) {
             Class<?> type = factory.getType(name, false);
             if (type == null) continue;

@@ -38,6 +38,7 @@ public final class ReleaseAttempt implements UndoLog {
     private final Set<String> modifiedBeans = new HashSet<>();
     private final Map<String, Set<ConfigurationPropertyName>> recreatedBeans = new HashMap<>();
     private final Map<ConfigurationPropertyName, List<ValueHolder>> holders = new HashMap<>();
+    private final KeyRemarks remarks = new KeyRemarks();
     private Set<ConfigurationPropertyName> failedKeys = Set.of();
     private String failedComponent = "";
 
@@ -61,6 +62,10 @@ public final class ReleaseAttempt implements UndoLog {
 
     public PropertyDiff diff() {
         return diff;
+    }
+
+    KeyRemarks remarks() {
+        return remarks;
     }
 
     @Override

@@ -97,7 +97,12 @@ public final class ReleaseSwitch
         properties.logHoldersOfValueObjects();
         steps.add(properties);
         steps.add(conditions);
-        if (values != null) steps.add(values.asStep(conditions::isTurnedOff));
+        if (values != null) {
+            steps.add(values.asStep(conditions::isTurnedOff));
+            steps.add(new LazyValueStep(context.getBeanFactory(), values, conditions::isTurnedOff));
+        }
+        context.getBeanProvider(FixedConditionStep.class)
+                .ifUnique(step -> step.logContradictions(connection, environment));
         List<ReleaseStep> bindingSteps = List.copyOf(steps);
         context.getBeanProvider(ReleaseStep.class).orderedStream().forEach(steps::add);
         steps.add(new AdapterStep(enabled, environment));

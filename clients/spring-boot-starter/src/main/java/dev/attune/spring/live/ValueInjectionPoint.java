@@ -61,6 +61,16 @@ record ValueInjectionPoint(Member member, int parameter, String placeholders, bo
         return found;
     }
 
+    /** Returns the injection points of a bean, given those of its class, and its {@code @Bean} method if it has one. */
+    static List<ValueInjectionPoint> ofBean(List<ValueInjectionPoint> ofClass, @Nullable Method factoryMethod) {
+        if (factoryMethod == null) return ofClass;
+        List<ValueInjectionPoint> points = new ArrayList<>(ofClass);
+        // Spring does not inject the constructor that a factory method calls.
+        points.removeIf(point -> point.member() instanceof Constructor<?>);
+        points.addAll(ofFactoryMethod(factoryMethod));
+        return points;
+    }
+
     private static void addParameters(List<ValueInjectionPoint> found, Executable executable, boolean settable) {
         for (int i = 0; i < executable.getParameterCount(); i++)
             add(found, executable.getParameters()[i], executable, i, settable);

@@ -81,7 +81,9 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                                     .map(UrlCredentials::hideInAddress)
                                     .toList() + ": " + why,
                     advise(resource, config)
-                            + " To let the application start without Attune, import optional:attune: instead. In a test, set attune.enabled=false.");
+                            + " To let the application start without Attune, import optional:attune: instead. In a test, set attune.enabled=false."
+                            + " The import may not see such a setting in the file of a profile. "
+                            + LateSettingsChecker.REMEDY);
         if (resource.selection().profile() == null)
             log.warn(resource + " was not read: " + why + "; the application starts with its bundled configuration");
     }

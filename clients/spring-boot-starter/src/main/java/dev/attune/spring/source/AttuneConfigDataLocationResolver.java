@@ -67,13 +67,7 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
     private AttuneConnection connection(Binder binder) {
         AttuneConnection open = connection;
         if (open == null) {
-            AttuneProperties properties = AttuneProperties.bind(binder);
-            open = new AttuneConnection(
-                    properties,
-                    binder.bindOrCreate("attune.signals", AttuneSignalProperties.class),
-                    binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
-                    InstanceIdentity.readLabels(binder),
-                    binder.bind("attune.observer", Boolean.class).orElse(false));
+            open = new AttuneConnection(ImportSettings.bind(binder), InstanceIdentity.readLabels(binder));
             if (binder.bind("attune.start.timeout", Duration.class).isBound()) open.markStartTimeoutSet();
         }
         open.name(binder.bind("spring.application.name", String.class).orElse(""));

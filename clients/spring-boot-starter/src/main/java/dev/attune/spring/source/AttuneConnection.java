@@ -44,10 +44,8 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  */
 public final class AttuneConnection implements AutoCloseable {
     private final AttuneProperties properties;
-    private final AttuneSignalProperties signalProperties;
-    private final AttuneRestartProperties restartProperties;
+    private final ImportSettings settings;
     private final Map<String, String> defaultLabels;
-    private final boolean observer;
     private final Map<String, Subscription> subscriptions = new ConcurrentSkipListMap<>();
     // The snapshot that the calling thread is validating, if any. It belongs to this connection, so it is not static.
     @SuppressWarnings("ThreadLocalUsage")
@@ -80,19 +78,11 @@ public final class AttuneConnection implements AutoCloseable {
      * Creates the connection without opening it.
      *
      * @param defaultLabels the labels that come from Spring's own settings
-     * @param observer whether this process only follows the configuration, without a vote
      */
-    AttuneConnection(
-            AttuneProperties properties,
-            AttuneSignalProperties signalProperties,
-            AttuneRestartProperties restartProperties,
-            Map<String, String> defaultLabels,
-            boolean observer) {
-        this.observer = observer;
-        this.restartProperties = restartProperties;
-        this.signalProperties = signalProperties;
+    AttuneConnection(ImportSettings settings, Map<String, String> defaultLabels) {
+        this.settings = settings;
         this.defaultLabels = defaultLabels;
-        this.properties = properties;
+        this.properties = settings.properties();
         this.application = properties.application() == null ? "" : properties.application();
     }
 
@@ -184,7 +174,7 @@ public final class AttuneConnection implements AutoCloseable {
         try {
             builder.endpoints(properties.endpoints())
                     .waitForSlowNodes(mandatory)
-                    .signalInterval(signalProperties.interval());
+                    .signalInterval(settings.signals().interval());
             if (hasStartTimeout) builder.startTimeout(properties.start().timeout());
             String token = properties.token();
             Path file = properties.tokenFile();
@@ -211,7 +201,8 @@ public final class AttuneConnection implements AutoCloseable {
         if (open == null || !open.files().equals(files)) {
             if (open != null) open.config().close();
             String[] names = files.toArray(new String[0]);
-            Config config = observer ? client().observe(identify(name), names) : client().config(identify(name), names);
+            Config config =
+                    isObserver() ? client().observe(identify(name), names) : client().config(identify(name), names);
             open = new Subscription(config, config.hold(), files);
             if (released) open.hold().close();
             subscriptions.put(name, open);
@@ -233,16 +224,20 @@ public final class AttuneConnection implements AutoCloseable {
         return stableId.id();
     }
 
+    ImportSettings settings() {
+        return settings;
+    }
+
     boolean isObserver() {
-        return observer;
+        return settings.observer();
     }
 
     boolean isRestartable() {
-        return restartProperties.enabled() && !observer;
+        return settings.restart().enabled() && !isObserver();
     }
 
     AttuneRestartProperties restartProperties() {
-        return restartProperties;
+        return settings.restart();
     }
 
     /** Records that the start fails without a configuration. */
@@ -318,7 +313,7 @@ public final class AttuneConnection implements AutoCloseable {
      * imported application if all imports are from other applications. There is none before the first import, or for an observer.
      */
     public Optional<Signals> signals() {
-        return observer ? Optional.empty() : findOwnConfig().map(Config::signals);
+        return isObserver() ? Optional.empty() : findOwnConfig().map(Config::signals);
     }
 
     /** Returns the subscription that stands for this process. */

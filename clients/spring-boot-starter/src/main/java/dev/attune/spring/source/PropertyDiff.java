@@ -308,6 +308,11 @@ public final class PropertyDiff {
         return connection.inspect(application, change.before(), reader);
     }
 
+    /** Runs {@code reader} while the calling thread sees the new snapshot. */
+    public <T> T readNewValues(Supplier<T> reader) {
+        return connection.inspect(application, change.after(), reader);
+    }
+
     /** Returns the view for binding the old values. The calling thread must see the old snapshot. */
     public PropertyView oldValues() {
         return before;

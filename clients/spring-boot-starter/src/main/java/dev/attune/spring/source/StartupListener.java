@@ -4,7 +4,6 @@ import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import java.util.List;
-import java.util.Objects;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +57,21 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
     private static void prepare(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
         AttuneConnection connection = AttuneConnection.of(environment);
-        if (connection == null) return;
+        if (connection == null) {
+            new LateSettingsChecker(environment).checkSkippedImport().ifPresent(LOG::warn);
+            return;
+        }
         BootVersions.warnIfNewer(SpringBootVersion.getVersion()).ifPresent(LOG::warn);
         // The bootstrap context of Spring Cloud is the parent, and Spring copies the property sources of a parent.
         for (AttuneConnection other : AttuneConnection.allOf(environment))
             if (other != connection && other.isClosed())
                 other.sources(environment)
                         .forEach(source -> environment.getPropertySources().remove(source.getName()));
-        if (connection.isReading()) checkSettings(connection.properties(), environment);
+        if (connection.isReading()) requireSameEnvironment(connection.properties(), environment);
+        if (connection.isReading() && !context.isActive())
+            connection.reads().runAs(KeyReadLog.KeyReader.IGNORED, () -> new LateSettingsChecker(environment)
+                    .compareWith(connection)
+                    .forEach(LOG::warn));
         connection.reads().attributeOtherReadsTo(KeyReadLog.KeyReader.STARTUP);
         // Spring Cloud repeats the event after the refresh.
         if (connection.isReading() && !connection.isClosed() && !context.isActive())
@@ -94,8 +100,8 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
         return file.file() + " (release " + file.release() + overlay + ")";
     }
 
-    /** Compares the settings that the import used with those of the complete environment, including profiles. */
-    private static void checkSettings(AttuneProperties used, ConfigurableEnvironment environment) {
+    /** Fails if a local file, such as that of a profile, names another environment than the import has used. */
+    private static void requireSameEnvironment(AttuneProperties used, ConfigurableEnvironment environment) {
         Binder local = new Binder(
                 ConfigurationPropertySources.from(environment.getPropertySources().stream()
                         .filter(source -> !(source.getSource() instanceof AttuneConnection))
@@ -109,13 +115,5 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
                     "attune.environment is " + wanted.environment() + ", but the import ran before Spring read that"
                             + " value and used the environment " + used.environment(),
                     remedy);
-        if (!wanted.endpoints().equals(used.endpoints()))
-            LOG.warn("attune.endpoints is " + wanted.endpoints() + ", but the import used " + used.endpoints() + ". "
-                    + remedy);
-        if (!Objects.equals(wanted.application(), used.application())
-                || !wanted.instance().cluster().equals(used.instance().cluster())
-                || !wanted.instance().dataCentre().equals(used.instance().dataCentre()))
-            LOG.warn("attune.application or the overlay in attune.instance was set after the import and is ignored. "
-                    + remedy);
     }
 }

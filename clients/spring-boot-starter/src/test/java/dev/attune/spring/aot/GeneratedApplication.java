@@ -5,6 +5,8 @@ import dev.attune.spring.live.Live;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -60,6 +62,24 @@ public class GeneratedApplication {
     @Bean
     Reader reader(Live<Pool> pool, Mail mail) {
         return new Reader(pool, mail);
+    }
+
+    @Bean
+    @ConditionalOnProperty(prefix = "audit", name = "enabled", havingValue = "true")
+    StringBuilder audit() {
+        return new StringBuilder();
+    }
+
+    @Bean
+    @ConditionalOnProperty(name = "cache.enabled", matchIfMissing = true)
+    StringBuilder cache() {
+        return new StringBuilder();
+    }
+
+    @Bean
+    @ConditionalOnExpression("${export.enabled:false}")
+    StringBuilder export() {
+        return new StringBuilder();
     }
 
     public static void main(String[] args) {

@@ -27,6 +27,7 @@ public enum WarningCode {
     CIPHER_NOT_DECRYPTED,
     COMMIT_OLDER,
     COMMIT_ORDER_UNKNOWN,
+    CONDITION_FIXED,
     EMERGENCY_UNDONE,
     EXPORT_AS_FOLDER,
     GIT_UNREADABLE,
@@ -53,6 +54,7 @@ public enum WarningCode {
     TRUNCATED,
     TUNED_VALUE,
     TYPO,
+    VARIABLE_UNSET,
     OTHER;
 
     /** Returns the code as users see it, such as {@code not-checked}. */

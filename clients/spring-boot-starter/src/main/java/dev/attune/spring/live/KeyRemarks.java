@@ -1,0 +1,50 @@
+package dev.attune.spring.live;
+
+import dev.attune.model.config.ChangeForecast;
+import dev.attune.model.config.KeyStatus;
+import dev.attune.spring.source.PropertyDiff;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * The findings of an attempt that concern no running bean. Their warnings travel in the detail of a status, because released CLIs fail
+ * on every {@link ChangeForecast.Warning}. Not thread-safe.
+ */
+final class KeyRemarks {
+    private final Map<ConfigurationPropertyName, String> warnings = new HashMap<>();
+    private final Map<ConfigurationPropertyName, String> futureReaders = new HashMap<>();
+
+    /** @param warning starts with a prefix from {@link KeyStatus} */
+    void warn(Set<ConfigurationPropertyName> keys, String warning) {
+        keys.forEach(key -> warnings.putIfAbsent(key, warning));
+    }
+
+    /** Records a member that will read these keys when its bean is created. */
+    void addFutureReader(Set<ConfigurationPropertyName> keys, String reader) {
+        keys.forEach(key -> futureReaders.putIfAbsent(key, reader));
+    }
+
+    Optional<String> findFutureReader(Set<ConfigurationPropertyName> keys) {
+        return keys.stream().map(futureReaders::get).filter(Objects::nonNull).findFirst();
+    }
+
+    /** Returns an entry with the warning of its key. */
+    ChangeForecast.Entry addTo(ChangeForecast.Entry entry, PropertyDiff diff) {
+        KeyStatus status = entry.status();
+        if (entry.warning() == ChangeForecast.Warning.REMOVED && futureReaders.containsValue(status.detail()))
+            return new ChangeForecast.Entry(entry.toStatus(), ChangeForecast.Warning.NONE);
+        if (!diff.changedKeys().contains(status.key())) return entry;
+        return Optional.ofNullable(warnings.get(PropertyDiff.nameOf(status.key())))
+                .or(() -> status.effect() == KeyStatus.Effect.NOT_READ
+                        ? Optional.empty()
+                        : UnsetVariables.describe(diff, status.key()))
+                .map(warning -> status.detail().isEmpty() ? warning : warning + "; " + status.detail())
+                .map(detail ->
+                        new ChangeForecast.Entry(new KeyStatus(status.key(), status.effect(), detail), entry.warning()))
+                .orElse(entry);
+    }
+}

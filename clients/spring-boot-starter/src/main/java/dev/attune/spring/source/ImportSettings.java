@@ -1,0 +1,45 @@
+package dev.attune.spring.source;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.util.ReflectionUtils;
+
+/** All settings that are read once, at the first {@code attune:} import. */
+record ImportSettings(
+        AttuneProperties properties,
+        AttuneSignalProperties signals,
+        AttuneRestartProperties restart,
+        boolean observer) {
+    static ImportSettings bind(Binder binder) {
+        return new ImportSettings(
+                AttuneProperties.bind(binder),
+                binder.bindOrCreate("attune.signals", AttuneSignalProperties.class),
+                binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
+                binder.bind("attune.observer", Boolean.class).orElse(false));
+    }
+
+    /** Returns the values by property name, including the defaults. */
+    Map<String, Object> flatten() {
+        Map<String, Object> values = new TreeMap<>(Map.of("attune.observer", observer));
+        addFields("attune", properties, values);
+        addFields("attune.signals", signals, values);
+        addFields("attune.restart", restart, values);
+        // The auto-configuration reads this one from the complete environment.
+        values.remove("attune.live.values");
+        return values;
+    }
+
+    private static void addFields(String prefix, Record group, Map<String, Object> values) {
+        ReflectionUtils.doWithLocalFields(group.getClass(), field -> {
+            ReflectionUtils.makeAccessible(field);
+            String name =
+                    prefix + "." + field.getName().replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+            Object value = field.get(group);
+            if (value instanceof Record inner) addFields(name, inner, values);
+            else if (value instanceof Map<?, ?> map) map.forEach((key, each) -> values.put(name + "." + key, each));
+            else if (value != null) values.put(name, value);
+        });
+    }
+}

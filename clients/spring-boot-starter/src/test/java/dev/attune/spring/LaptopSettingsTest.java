@@ -1,0 +1,182 @@
+package dev.attune.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.attune.spring.autoconfigure.AttuneAutoConfiguration;
+import dev.attune.testkit.AttuneExtension;
+import dev.attune.testkit.TestServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** A setting either works or is named in a warning, and the manual's recipe for a laptop works. */
+@Timeout(180)
+@ExtendWith({AttuneExtension.class, OutputCaptureExtension.class})
+@Tag("full")
+final class LaptopSettingsTest {
+    @TempDir
+    Path directory;
+
+    @ImportAutoConfiguration(AttuneAutoConfiguration.class)
+    static class Shop {
+        @Value("${db.password:none}")
+        String password = "";
+
+        @Value("${size:1}")
+        int size;
+    }
+
+    private void write(String file, String... lines) throws IOException {
+        Files.createDirectories(directory.resolve(file).getParent());
+        Files.write(directory.resolve(file), List.of(lines));
+    }
+
+    private void bundle(TestServer server, String name, String more) throws IOException {
+        write(
+                "jar/application.properties",
+                "spring.application.name=" + name,
+                "spring.config.import=attune:",
+                "attune.environment=test",
+                "attune.endpoints=" + server.endpoint(),
+                Started.copiesIn(directory.resolve("cache")),
+                more);
+    }
+
+    /** The two locations stand for Spring's default ones: the class path, and the working directory's folder. */
+    private ConfigurableApplicationContext start() {
+        return new SpringApplicationBuilder(Shop.class)
+                .web(WebApplicationType.NONE)
+                .run(
+                        "--spring.profiles.active=local",
+                        "--spring.config.location=" + directory.toUri() + "jar/,optional:" + directory.toUri()
+                                + "config/");
+    }
+
+    private static List<String> listIgnored(CapturedOutput output) {
+        return output.getOut()
+                .lines()
+                .filter(line -> line.contains(" is ignored"))
+                .map(line -> line.replaceFirst(".*? (attune\\S+) from .*", "$1"))
+                .toList();
+    }
+
+    @Test
+    void lateSettings_areNamedWithTheirFile_andWithoutValues(TestServer server, CapturedOutput output)
+            throws IOException {
+        server.put("test", "late", "application.yaml", "attune.restart.enabled: true");
+        bundle(server, "late", "attune.token=" + server.token());
+        write(
+                "jar/application-local.yaml",
+                "attune: {observer: true, enabled: false, token: hunter2, signals.interval: 1s, start.localCopies: false,",
+                "  live.excluded: [a], instance: {data-center: east, labels.Zone: a}}");
+
+        start().close();
+
+        assertThat(listIgnored(output))
+                .containsExactlyInAnyOrder(
+                        "attune.observer",
+                        "attune.enabled",
+                        "attune.token",
+                        "attune.signals.interval",
+                        "attune.start.local-copies",
+                        "attune.live.excluded[0]",
+                        "attune.instance.data-center",
+                        "attune.instance.labels.Zone",
+                        "attune.restart.enabled");
+        assertThat(output)
+                .contains("application-local.yaml", "config/application.properties")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void settingsThatWorkOrChangeNothing_areQuiet(TestServer server, CapturedOutput output) throws IOException {
+        bundle(server, "quiet", "attune.instance.id=${id}\nid=${random.uuid}\nattune.token=" + server.token());
+        write(
+                "jar/application-local.properties",
+                "attune.observer=false",
+                "attune.enabled=true",
+                "attune.application=quiet",
+                "attune.signals.interval=10000ms",
+                "attune.live.values=false",
+                "attune.signals.enabled=false");
+
+        start().close();
+
+        assertThat(output).doesNotContain("ignored");
+    }
+
+    @Test
+    void invalidLateSetting_doesNotFailTheStart(TestServer server, CapturedOutput output) throws IOException {
+        bundle(server, "invalid", "attune.token=" + server.token());
+        write("jar/application-local.properties", "attune.observer=perhaps");
+
+        start().close();
+
+        assertThat(output).contains("attune.observer is invalid");
+    }
+
+    @Test
+    void importThatAProfileSwitchesOnTooLate_isNamed(TestServer server, CapturedOutput output) throws IOException {
+        bundle(server, "off", "attune.enabled=false");
+        write("jar/application-local.properties", "attune.enabled=true");
+
+        start().close();
+
+        assertThat(listIgnored(output)).containsExactly("attune.enabled");
+    }
+
+    @Test
+    void laptop_readsSecrets_neverVotes_andStartsWithoutAServer(CapturedOutput output) throws Exception {
+        try (TestServer server = TestServer.start()) {
+            server.put("dev", "orders", "application.yaml", "db.password: '{secret}s3cret'");
+            write(
+                    "token",
+                    Started.rest(server)
+                            .json(
+                                    "POST",
+                                    "/api/v1/tokens",
+                                    "{\"name\": \"laptops\", \"role\": \"scoped\", \"grants\": [{\"environment\": \"dev\","
+                                            + " \"application\": \"orders\", \"file\": \"*\", \"verbs\": [\"observe\", \"read-secret\"]}]}")
+                            .path("token")
+                            .asText());
+            bundle(server, "orders", "");
+            write(
+                    "config/application.properties",
+                    "attune.environment=dev",
+                    "attune.token-file=" + directory.resolve("token"));
+            try (var context = start()) {
+                assertThat(context.getBean(Shop.class).password).isEqualTo("s3cret");
+                server.put("dev", "orders", "size.yaml", "size: many");
+                server.put("dev", "orders", "size.yaml", "size: 2");
+                Started.until(() -> context.getBean(Shop.class).size == 2);
+            }
+        }
+        try (var offline = start()) {
+            assertThat(offline.getBean(Shop.class).password).isEqualTo("s3cret");
+        }
+        write("config/application.properties", "attune.enabled=false", "db.password=local");
+        try (var alone = start()) {
+            assertThat(alone.getBean(Shop.class).password).isEqualTo("local");
+        }
+        assertThat(listIgnored(output)).isEmpty();
+
+        write("config/application.properties", "attune.start.timeout=100ms");
+        write("jar/application-local.properties", "attune.enabled=false");
+        assertThatThrownBy(this::start).hasMessageContaining("could not be read");
+        assertThat(output).contains("may not see such a setting in the file of a profile");
+    }
+}

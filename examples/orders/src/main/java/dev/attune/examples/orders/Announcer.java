@@ -3,10 +3,7 @@ package dev.attune.examples.orders;
 import dev.attune.client.config.Config;
 import dev.attune.model.config.FileContent;
 import dev.attune.spring.live.AttuneReleaseEvent;
-import dev.attune.spring.live.Live;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -15,7 +12,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
- * For the demonstration: says on standard output when the service is ready, on which port, and when each release came
+ * For the demonstration: says on standard output when the service is ready, on which port, and each release that comes
  * into force; ends the service with standard input, so that none outlives whoever started it.
  */
 @Component
@@ -24,13 +21,11 @@ final class Announcer {
     static final String FILE = "application.yaml";
 
     private final Config config;
-    private final Live<Prices> prices;
     private final Environment environment;
     private long announced;
 
-    Announcer(Config config, Live<Prices> prices, Environment environment) {
+    Announcer(Config config, Environment environment) {
         this.config = config;
-        this.prices = prices;
         this.environment = environment;
     }
 
@@ -46,11 +41,10 @@ final class Announcer {
 
     @EventListener(AttuneReleaseEvent.class)
     synchronized void released() {
-        long micros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
         FileContent file = config.snapshot().files().get(FILE);
         if (file == null || file.release() == announced) return;
         announced = file.release();
-        say("applied " + announced + " " + micros + " " + prices.get().discountPercent());
+        say("applied " + announced);
     }
 
     private static void endWithInput(ConfigurableApplicationContext context) {

@@ -4,6 +4,8 @@ import dev.attune.client.config.Config;
 import dev.attune.model.config.FileContent;
 import dev.attune.spring.live.AttuneReleaseEvent;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -12,7 +14,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
 /**
- * For the demonstration: says on standard output when the service is ready, on which port, and each release that comes
+ * For the demonstration: says on standard output when the service is ready, on which port, and when each release came
  * into force; ends the service with standard input, so that none outlives whoever started it.
  */
 @Component
@@ -44,7 +46,7 @@ final class Announcer {
         FileContent file = config.snapshot().files().get(FILE);
         if (file == null || file.release() == announced) return;
         announced = file.release();
-        say("applied " + announced);
+        say("applied " + announced + " " + ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
     }
 
     private static void endWithInput(ConfigurableApplicationContext context) {

@@ -16,7 +16,7 @@ public final class OrdersProcess implements AutoCloseable {
     /** Where its build leaves the service, from the folder of a module. */
     public static final Path BUILT = Path.of("../../examples/orders/target/service");
 
-    private static final Pattern APPLIED = Pattern.compile("^applied (\\d+) (\\d+) ", Pattern.MULTILINE);
+    private static final Pattern APPLIED = Pattern.compile("^applied (\\d+) (\\d+)\\n", Pattern.MULTILINE);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
 
     private final RunningProcess process;

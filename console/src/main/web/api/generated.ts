@@ -958,6 +958,8 @@ export interface components {
             openChanges: string[];
             /** @description The other files that have one of the values. Only with copies=true, and absent if there are none. */
             copies?: components["schemas"]["ExposedReleasesCopy"][];
+            /** @description The rejected change requests that have one. Only with copies=true, and absent if there are none. */
+            rejectedChanges?: string[];
         };
         ExposedReleasesCopy: {
             file: string;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -114,9 +115,14 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         return grants.stream().anyMatch(each -> each.coversAllOf(environment, application) && each.includes(verb));
     }
 
+    /** Returns whether one grant allows all these verbs on every file that another grant covers. */
+    public boolean allowsTogether(Set<Verb> verbs, Grant files) {
+        return grants.stream().anyMatch(each -> verbs.stream().allMatch(each::includes) && each.contains(files));
+    }
+
     /** Returns whether the verb is allowed on every file that a grant covers, including future files. */
     public boolean allowsAll(Verb verb, Grant files) {
-        return grants.stream().anyMatch(each -> each.includes(verb) && each.contains(files));
+        return allowsTogether(EnumSet.of(verb), files);
     }
 
     /**

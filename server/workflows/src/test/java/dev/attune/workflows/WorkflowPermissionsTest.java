@@ -172,6 +172,11 @@ final class WorkflowPermissionsTest {
                         by, exported, MemoryBudget.ofHeap().responses().reservation()));
 
         matrix.row("BulkFileService.purge/4", Set.of(Verb.ADMIN), by -> bulk.purge(by, FILE, 1, ""));
+        matrix.row("BulkFileService.purgeRejected/4", Set.of(Verb.ADMIN), by -> {
+            bulk.purgeRejected(by, FILE, "", "");
+            return true;
+        });
+
         matrix.row("BulkFileService.findExposed/4", Set.of(Verb.READ), by -> bulk.findExposed(by, FILE, "", true));
         matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> bulk.retain(by, "prod"));
     }

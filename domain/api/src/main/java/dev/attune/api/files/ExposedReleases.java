@@ -14,7 +14,11 @@ public record ExposedReleases(
         @JsonInclude(JsonInclude.Include.NON_NULL)
                 @JsonPropertyDescription(
                         "The other files that have one of the values. Only with copies=true, and absent if there are none.")
-                @Nullable List<Copy> copies) {
+                @Nullable List<Copy> copies,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @JsonPropertyDescription(
+                        "The rejected change requests that have one. Only with copies=true, and absent if there are none.")
+                @Nullable List<String> rejectedChanges) {
     /** The releases of another file that have a value in their content, or through a reference. */
     public record Copy(
             String file,

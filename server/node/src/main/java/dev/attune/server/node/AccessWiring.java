@@ -1,6 +1,5 @@
 package dev.attune.server.node;
 
-import dev.attune.access.Permission;
 import dev.attune.access.Role;
 import dev.attune.http.Facade;
 import dev.attune.http.LiveStreams;
@@ -47,7 +46,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -108,10 +106,8 @@ final class AccessWiring {
     /** Returns whether the file holds an administrator token that the cluster accepts. Blocks. */
     boolean isAdministratorToken(Path file) {
         try {
-            return tokens.authenticate(Optional.of(PrivateFile.readPrivate(file)))
-                    .join()
-                    .may(Permission.ADMIN);
-        } catch (IOException | CompletionException | AttuneException unusable) {
+            return tokens.isAdministrator(PrivateFile.readPrivate(file));
+        } catch (IOException | AttuneException unusable) {
             return false;
         }
     }

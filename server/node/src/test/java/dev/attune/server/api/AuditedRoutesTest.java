@@ -47,6 +47,7 @@ final class AuditedRoutesTest {
             Map.entry("putFileSettings", "file.settings"),
             Map.entry("putEnvironmentSettings", "environment.settings"),
             Map.entry("purgeRelease", "release.purge"),
+            Map.entry("purgeRejectedChanges", "release.purge"),
             Map.entry("runRetention", "release.remove"),
             Map.entry("putGrayRule", "gray.publish"),
             Map.entry("promoteGrayRule", "gray.promote"),

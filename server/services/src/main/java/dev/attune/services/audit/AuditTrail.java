@@ -2,12 +2,15 @@ package dev.attune.services.audit;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
 import dev.attune.config.audit.ChainPage;
 import dev.attune.config.audit.RollbackRecord;
 import dev.attune.config.audit.WriteResult;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -33,6 +36,8 @@ public final class AuditTrail {
     private static final int SCANNED_MAX = 20_000;
     // One operation per record and four more must stay within the store's limit of 128.
     private static final int REMOVED_AT_ONCE = 120;
+
+    private static final Pattern NAME = Pattern.compile("(?!.*\\.\\.)\\w[\\w.:-]{0,127}");
 
     private final KeyspaceClient reads;
     private final Audit audit;
@@ -213,11 +218,31 @@ public final class AuditTrail {
             }
             end = links.size() == limit ? links.get(limit - 1).number() : from;
         }
+        if (before <= 0
+                && criteria.action.toLowerCase(Locale.ROOT).contains("secret")
+                && criteria.matchesAction("secret.read")) warnOfMissingReads(view, criteria.target);
         if (end > chain.first()) return new Page(links, end, 0);
         long oldestMillis = chain.first() > 1 && chain.first() < chain.end()
                 ? chain.read(chain.first()).timeMillis(chain.first())
                 : 0;
         return new Page(links, 0, oldestMillis > criteria.fromMillis ? oldestMillis : 0);
+    }
+
+    /** Says which reads of secrets a search cannot find. */
+    private void warnOfMissingReads(StoreView view, String target) {
+        if (!settings().secretReads())
+            RequestWarnings.add(
+                    WarningCode.NOT_CHECKED,
+                    "The secrets that applications read are not recorded. To record them: attune audit settings --secret-reads on");
+        String[] path = target.split("/", -1);
+        if (path.length < 2
+                || !NAME.matcher(path[0]).matches()
+                || !NAME.matcher(path[1]).matches()) return;
+        if (view.range(FileSettings.all(path[0], path[1])).stream()
+                .anyMatch(each -> FileSettings.decode(each.value()).shared()))
+            RequestWarnings.add(
+                    WarningCode.NOT_CHECKED,
+                    "Earlier versions of Attune recorded an imported secret only under the importing file. To find those reads, search the whole environment and look for the key.");
     }
 
     /** Reads a part of one segment, without the links at either end that are outside the period. */

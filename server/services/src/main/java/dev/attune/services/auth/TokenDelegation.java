@@ -54,9 +54,10 @@ final class TokenDelegation {
         requireValid(token);
         if (caller.may(Permission.ADMIN)) return;
         for (Grant grant : token.scope().grants()) {
-            Set<Verb> needed = listVerbsToManage(token, grant);
-            needed.addAll(grant.verbs());
+            Set<Verb> needed = EnumSet.copyOf(grant.verbs());
             needed.removeIf(verb -> caller.rights().allowsAll(verb, grant));
+            Set<Verb> managing = listVerbsToManage(token, grant);
+            if (!caller.rights().allowsTogether(managing, grant)) needed.addAll(managing);
             if (!needed.isEmpty())
                 throw new AttuneException(
                         ErrorCode.PERMISSION_DENIED,
@@ -100,12 +101,11 @@ final class TokenDelegation {
     static boolean mayManage(Principal caller, TokenRecord token) {
         if (caller.may(Permission.ADMIN)) return true;
         for (Grant grant : token.scope().grants())
-            for (Verb verb : listVerbsToManage(token, grant))
-                if (!caller.rights().allowsAll(verb, grant)) return false;
+            if (!caller.rights().allowsTogether(listVerbsToManage(token, grant), grant)) return false;
         return token.isDelegated();
     }
 
-    /** A team that only passes on the secrets of a shared application must not manage that application's own tokens. */
+    /** One grant must have these verbs. A team that reads a shared application, and passes on its secrets, must not manage its tokens. */
     private static Set<Verb> listVerbsToManage(TokenRecord token, Grant grant) {
         return isNamedAfter(token, grant) ? EnumSet.of(Verb.ISSUE_TOKEN, Verb.READ) : EnumSet.of(Verb.ISSUE_TOKEN);
     }

@@ -137,6 +137,16 @@ public final class TokenService implements Authorizer {
         return holder(KeyRange.key(TokenRecord.keyOfHash(TokenRecord.hashOf(bearerToken.get()))));
     }
 
+    /** Returns whether a token is an administrator's and valid, without counting a use or a refusal. Blocks. */
+    public boolean isAdministrator(String token) {
+        Bytes key = TokenRecord.keyOfHash(TokenRecord.hashOf(token));
+        return reads.one(key, ReadLevel.STALE)
+                .or(() -> reads.one(key, ReadLevel.LINEARIZABLE))
+                .map(each -> TokenRecord.of(each.key(), each.value()))
+                .filter(each -> each.role() == Role.ADMIN && !each.isExpired(clock.millis()))
+                .isPresent();
+    }
+
     /** Sets the authenticator for bearer tokens that are JSON Web Tokens. */
     public void acceptIdentityTokens(Function<String, CompletableFuture<Principal>> authenticator) {
         identityTokens = authenticator;

@@ -83,8 +83,20 @@ final class CopyFinder {
                                 });
                         });
             }
+            environments.forEach(each -> warnOfChanges(caller, each));
             return copies;
         });
+    }
+
+    private void warnOfChanges(FilePermissions caller, String environment) {
+        ChangeText.forEachUnreleased(
+                store, environment, file -> !file.equals(origin) && caller.allows(Verb.READ, file), text -> {
+                    if (matches("", TextFile.shown(text.content())))
+                        RequestWarnings.add(
+                                WarningCode.SECRET_IN_PLAINTEXT,
+                                "Change " + text.change() + " has the value too. Once it is closed, purge "
+                                        + text.file() + " with --key.");
+                });
     }
 
     private boolean isOwn(Coordinate file) {

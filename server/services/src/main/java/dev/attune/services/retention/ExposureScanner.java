@@ -4,7 +4,6 @@ import dev.attune.access.FilePermissions;
 import dev.attune.api.ApiValues;
 import dev.attune.api.files.ExposedReleases;
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.config.change.Change;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -27,12 +26,12 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,15 +46,11 @@ final class ExposureScanner {
 
     /** See {@link ReleaseRetention#findExposed}. */
     ExposedReleases scan(Coordinate file, String key, @Nullable FilePermissions searcher) {
-        Pointer pointer = reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE)
-                .map(Pointer::decode)
-                .orElseThrow(() -> FilePlanner.notFound(file));
+        Pointer pointer = readPointer(file);
         Document current = readLast(file, pointer).orElse(null);
         if (current == null || (key.isEmpty() && searcher == null && !SecretSyntax.mayHaveEncrypted(current.bytes())))
-            return new ExposedReleases(List.of(), List.of(), List.of(), null);
-        Function<Document, List<String>> findShown = other -> key.isEmpty()
-                ? new SecretComparison(current, other).findPlaintext()
-                : listPlaintext(other, Set.of(key));
+            return new ExposedReleases(List.of(), List.of(), List.of(), null, null);
+
         Set<String> placeholders = key.isEmpty() && searcher != null ? listPlaceholders(current) : Set.of();
         CopyFinder copies = new CopyFinder(reads, file);
         Set<String> keys = new TreeSet<>();
@@ -63,7 +58,7 @@ final class ExposureScanner {
         reads.each(FileKeys.releases(file, 1, pointer.latest() + 1), Integer.MAX_VALUE, ReadLevel.STALE, each -> {
             StoredRelease other = StoredRelease.decode(each);
             Document content = parse(file, other);
-            List<String> shown = findShown.apply(content);
+            List<String> shown = findShown(current, content, key);
             if (shown.isEmpty()) {
                 for (String replaced : listPlaintext(content, placeholders))
                     RequestWarnings.add(
@@ -80,12 +75,42 @@ final class ExposureScanner {
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "Instances get " + key + " in plaintext (expected: replace, remove or encrypt its value first)");
-        List<String> open = findOpenChanges(file, text -> findShown.apply(parseLike(current, text)), keys);
+        Set<String> open = new LinkedHashSet<>();
+        Set<String> rejected = new LinkedHashSet<>();
+        ChangeText.forEachUnreleased(reads, file.environment(), file::equals, text -> {
+            if (!text.open() && searcher == null) return;
+            List<String> shown = findShown(current, parseLike(current, text.content()), key);
+            keys.addAll(shown);
+            if (!shown.isEmpty()) (text.open() ? open : rejected).add(text.change());
+        });
         return new ExposedReleases(
                 List.copyOf(keys),
                 releases,
-                open,
-                searcher == null ? null : ApiValues.emptyToNull(copies.find(searcher)));
+                List.copyOf(open),
+                searcher == null ? null : ApiValues.emptyToNull(copies.find(searcher)),
+                ApiValues.emptyToNull(List.copyOf(rejected)));
+    }
+
+    /** Returns the contents of rejected changes that {@link #scan} reports. */
+    List<ChangeText> findRejected(Coordinate file, String key) {
+        List<ChangeText> found = new ArrayList<>();
+        readLast(file, readPointer(file))
+                .ifPresent(current -> ChangeText.forEachUnreleased(reads, file.environment(), file::equals, text -> {
+                    if (!text.open()
+                            && !findShown(current, parseLike(current, text.content()), key)
+                                    .isEmpty()) found.add(text);
+                }));
+        return found;
+    }
+
+    private Pointer readPointer(Coordinate file) {
+        return reads.one(FileKeys.pointer(file), ReadLevel.LINEARIZABLE)
+                .map(Pointer::decode)
+                .orElseThrow(() -> FilePlanner.notFound(file));
+    }
+
+    private static List<String> findShown(Document current, Document other, String key) {
+        return key.isEmpty() ? new SecretComparison(current, other).findPlaintext() : listPlaintext(other, Set.of(key));
     }
 
     /** Returns the current content, or the newest retained one of a deleted file. */
@@ -115,23 +140,6 @@ final class ExposureScanner {
                 .map(Map.Entry::getKey)
                 .filter(keys::contains)
                 .toList();
-    }
-
-    private List<String> findOpenChanges(Coordinate file, Function<Bytes, List<String>> findShown, Set<String> keys) {
-        List<String> open = new ArrayList<>();
-        reads.each(Change.all(file.environment()), Integer.MAX_VALUE, ReadLevel.STALE, each -> {
-            Change change = Change.decode(each.value());
-            if (!change.state().isOpen()) return;
-            for (int i = 0; i < change.edits().size(); i++) {
-                if (!change.file(file.environment(), change.edits().get(i)).equals(file)) continue;
-                List<String> shown = reads.one(Change.textKey(file.environment(), change.id(), i), ReadLevel.STALE)
-                        .map(text -> findShown.apply(text.value()))
-                        .orElse(List.of());
-                keys.addAll(shown);
-                if (!shown.isEmpty()) open.add(change.id());
-            }
-        });
-        return open;
     }
 
     /** Returns the current content if it has a secret. */

@@ -66,6 +66,14 @@ public final class ReleaseRetention {
         return new ExposureScanner(reads).scan(file, key, searcher);
     }
 
+    /** Deletes the contents of the rejected changes that {@link #findExposed} names. */
+    public void purgeRejected(String who, Coordinate file, String key, String reason) {
+        for (ChangeText each : new ExposureScanner(reads).findRejected(file, key)) {
+            Operation record = audit.record(who, "release.purge", file + " change " + each.change(), reason);
+            reads.run(new Operation.Txn(List.of(), List.of(Operation.Delete.of(each.key()), record), List.of()));
+        }
+    }
+
     /** Applies the retention settings of every environment. */
     public void run() {
         Operation.Range keys = Operation.Range.of(EnvironmentSettings.all()).withView(Operation.View.KEYS_ONLY);

@@ -112,6 +112,7 @@ final class ServicesTest {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ServiceMatrix matrix = new ServiceMatrix(
             "TokenService.authenticate",
+            "TokenService.isAdministrator",
             "TokenService.acceptIdentityTokens",
             "TokenService.admit",
             "TrustService.read",

@@ -60,6 +60,16 @@ public final class BulkFileRoutes implements Routes {
                 .query("copies", "true: also search other files for the values")
                 .returns(200, ExposedReleases.class)
                 .summary("Lists the releases that have a current secret of the file in plaintext."));
+        table.add(FileRequests.onFile(Route.delete(
+                        FileRequests.FILE + "/exposed/changes",
+                        Permission.ADMIN,
+                        "purgeRejectedChanges",
+                        this::purgeRejected))
+                .needs(Verb.ADMIN)
+                .query("key", "the key to look for instead of the current secrets")
+                .query("message", "the reason, shown in the audit log")
+                .returns(204)
+                .summary("Deletes the file's content from the rejected changes that have a secret in plaintext."));
         table.add(Route.post("/api/v1/envs/{env}/retention", Permission.ADMIN, "runRetention", this::retain)
                 .needs(Verb.ADMIN)
                 .returns(200, RetentionResponse.class)
@@ -79,6 +89,15 @@ public final class BulkFileRoutes implements Routes {
                         FileRequests.coordinate(request),
                         request.query("key").orElse(""),
                         request.queryFlag("copies")));
+    }
+
+    private Reply purgeRejected(Request request) {
+        service.purgeRejected(
+                request.principal(),
+                FileRequests.coordinate(request),
+                request.query("key").orElse(""),
+                FileRequests.message(request));
+        return Reply.empty(204);
     }
 
     private Reply purge(Request request) {

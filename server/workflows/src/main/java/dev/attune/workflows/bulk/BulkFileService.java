@@ -55,6 +55,12 @@ public final class BulkFileService {
         return retention.purge(caller.name(), file, release, reason);
     }
 
+    /** Deletes the contents of the rejected changes that {@link #findExposed} names. */
+    public void purgeRejected(Principal caller, Coordinate file, String key, String reason) {
+        caller.require(file, Verb.ADMIN);
+        retention.purgeRejected(caller.name(), file, key, reason);
+    }
+
     /** Returns the releases of a file that have a secret in plaintext: this key, or for an empty key a current secret. */
     public ExposedReleases findExposed(Principal caller, Coordinate file, String key, boolean withCopies) {
         caller.require(file, Verb.READ);

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Permanently removes a deleted environment or application. An empty application stands for the environment. Thread-safe; blocks. */
@@ -83,15 +84,19 @@ public final class ErasureService {
         if (!known) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no " + kind + " " + name + ".");
     }
 
-    /** Omits roles, and grants for all names. */
+    /** Omits roles, grants for all names, and the members of a group whose pattern covers further names. */
     private List<String> listGrantHolders(StoreView view, String environment, String application) {
-        Predicate<Grant> selects = grant -> grant.covers(environment, application, "")
-                && !(application.isEmpty() ? grant.environment() : grant.application()).equals("*");
+        Function<Grant, String> pattern = application.isEmpty() ? Grant::environment : Grant::application;
+        Predicate<Grant> names = grant -> grant.covers(environment, application, "")
+                && !pattern.apply(grant).contains("*");
         Set<String> holders = new TreeSet<>();
         GrantHolders.forEach(view, audit.millis(), (holder, grant) -> {
-            if (selects.test(grant)) holders.add(holder);
+            if (names.test(grant)) holders.add(holder);
+            else if (grant.covers(environment, application, "")
+                    && !pattern.apply(grant).equals("*"))
+                holders.add(holder + " (pattern " + pattern.apply(grant) + ")");
         });
-        for (TokenRecord token : CoveringTokens.list(view, selects, view.revision(), audit.millis())) {
+        for (TokenRecord token : CoveringTokens.list(view, names, view.revision(), audit.millis())) {
             holders.remove("token " + token.name());
             holders.add("token " + token.name() + " (" + token.id() + ")");
         }

@@ -224,6 +224,8 @@ metrics deployed NAME 1.0
         createToken("wide", "again/*/*:read");
         ok("group put crew --grant again/a/*:read");
         ok("token create member --group crew");
+        ok("group put team --grant again/a*/*:read");
+        ok("token create colleague --group team");
         ok("application delete again/a --with-files");
         assertThat(ok("application create again/a")).contains("earlier releases", "cover it: 2");
         ok("application delete again/a");
@@ -233,7 +235,8 @@ metrics deployed NAME 1.0
 
         assertThat(ok("application erase again/a --yes"))
                 .contains("token direct", "token member", "group crew", "again/b/default/b.properties")
-                .doesNotContain("wide");
+                .contains("group team (pattern a*)")
+                .doesNotContain("wide", "colleague");
 
         createToken("successor", "again/a/*:read");
         String beforeReuse = Instant.now().toString();

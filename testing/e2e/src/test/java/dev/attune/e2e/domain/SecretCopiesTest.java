@@ -96,6 +96,40 @@ final class SecretCopiesTest extends SharedNodeFixture {
         assertThat(node.dump().values()).noneMatch(each -> each.contains("swordfish"));
     }
 
+    @Test
+    void purge_namesAndDeletesTheContentOfARejectedChange() {
+        put("closed/api/a.properties", "pw=open-sesame\n");
+        put("closed/sync/a.properties", "size=1\n");
+        String leaked = createRejected("pw=open-sesame");
+        String harmless = createRejected("size=2");
+        ok("set closed/api/a.properties pw --secret");
+
+        assertThat(ok("purge closed/api/a.properties --exposed"))
+                .contains("Change " + leaked)
+                .doesNotContain(harmless);
+        assertThat(ok("purge closed/sync/a.properties --key pw")).contains("purged rejected changes [" + leaked + "]");
+
+        assertThat(node.dump().values()).noneMatch(each -> each.contains("open-sesame"));
+        assertThat(ok("change show closed " + harmless)).contains("size=2");
+    }
+
+    @Test
+    void searchForSecretReads_saysWhatItCannotFind() {
+        share("audited", "{secret}first");
+        String search = "audit list --action secret.read --target audited/";
+
+        assertThat(ok(search + "db/db.properties")).contains("--secret-reads on", "under the importing file");
+        ok("audit settings --secret-reads on");
+        assertThat(ok(search + "cart/a.properties")).doesNotContain("warning");
+    }
+
+    private String createRejected(String edit) {
+        String id = ok("change create closed --submit --set sync/a.properties:" + edit)
+                .replaceFirst("(?s).*?([0-9a-f]{12}).*", "$1");
+        ok("change close closed " + id);
+        return id;
+    }
+
     private void share(String environment, String password) {
         put(environment + "/db/db.properties", "password=" + password + "\n");
         ok("file settings " + environment + "/db/db.properties --public true");

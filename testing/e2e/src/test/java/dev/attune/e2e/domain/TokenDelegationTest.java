@@ -36,7 +36,7 @@ final class TokenDelegationTest extends SharedNodeFixture {
         ok("file settings rot/shared/db.properties --public true");
         put("rot/shop/a.properties", "attune.import=shared/db.properties\n");
         ok("group put shop --grant rot/shop*/*:admin,issue-token --grant rot/shared/*:read-secret,issue-token");
-        InProcessCli lead = issue(node.cli(), "lena --group shop");
+        InProcessCli lead = issue(node.cli(), "lena --group shop --grant rot/shared/*:read");
         String grants = " --days 90 --grant rot/shop/*:read,report --grant rot/shared/*:read-secret";
         InProcessCli old = issue(node.cli(), "shop/old" + grants);
         InProcessCli next = issue(lead, "shop/next" + grants);
@@ -47,7 +47,9 @@ final class TokenDelegationTest extends SharedNodeFixture {
         ok(lead, "token revoke " + findId("shop/old"));
         assertThat(refused(old, "get rot/shop/a.properties")).contains("revoked");
         assertThat(refused(next, "token create shop/child" + grants)).contains("issue-token");
-        assertThat(refused(lead, "token create shared/x" + grants)).contains("needed: rot/shared/*:read)");
+        assertThat(refused(lead, "token create shared/x" + grants)).contains("needed: rot/shared/*:read,issue-token)");
+        ok("token create shared/own --days 9 --grant rot/shared/*:read");
+        assertThat(refused(lead, "token revoke " + findId("shared/own"))).contains("No token has this id");
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ public final class PurgeCommand extends BaseCommand {
             if (found.keys().isEmpty() && !context.json())
                 context.terminal()
                         .say("Only encrypted keys count as secrets. To purge the values of another key, use --key.");
-            String result = ExposedReleaseOffer.purge(context, file, found, message);
+            String result = ExposedReleaseOffer.purge(context, file, found, key, message);
             context.answer(CliJson.tree(found), () -> result);
             return 0;
         }

@@ -9,6 +9,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
+import java.util.List;
 
 /** Finds and purges the releases of a file that have one of its secrets in plaintext. */
 public final class ExposedReleaseOffer {
@@ -35,7 +36,7 @@ public final class ExposedReleaseOffer {
         if (exposed.openChanges().isEmpty()
                 && context.terminal().interactive()
                 && context.terminal().confirm("Purge these releases permanently?"))
-            context.terminal().say(purge(context, file, findWithCopies(context, file, ""), ""));
+            context.terminal().say(purge(context, file, findWithCopies(context, file, ""), "", ""));
         else context.terminal().say("To delete them, run: attune file purge " + FileAddress.show(file) + " --exposed");
     }
 
@@ -107,10 +108,20 @@ public final class ExposedReleaseOffer {
     }
 
     /** Purges the releases, and returns the text that says so. */
-    public static String purge(CommandContext context, Coordinate file, ExposedReleases exposed, String message) {
+    public static String purge(
+            CommandContext context, Coordinate file, ExposedReleases exposed, String key, String message) {
         if (!exposed.openChanges().isEmpty())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, describeOpenChanges(file, exposed));
-        if (exposed.releases().isEmpty())
+        List<String> rejected = ApiValues.orEmpty(exposed.rejectedChanges());
+        if (!rejected.isEmpty())
+            context.client()
+                    .call(ApiRequest.of(
+                            "DELETE",
+                            ApiPath.file(file)
+                                    .resolve("exposed", "changes")
+                                    .queryUnlessEmpty("key", key)
+                                    .query("message", message)));
+        else if (exposed.releases().isEmpty())
             return "no release of " + FileAddress.show(file) + " shows one of its secrets";
         warnOfCopies(context, exposed);
         for (long release : exposed.releases())
@@ -118,7 +129,8 @@ public final class ExposedReleaseOffer {
                     .call(ApiRequest.of(
                             "DELETE",
                             ApiPath.file(file).resolve("releases", release).query("message", message)));
-        return "purged releases " + exposed.releases() + " of " + FileAddress.show(file)
-                + "; earlier revisions keep them until: attune cluster compact";
+        return "purged "
+                + (exposed.releases().isEmpty() ? "rejected changes " + rejected : "releases " + exposed.releases())
+                + " of " + FileAddress.show(file) + "; earlier revisions keep them until: attune cluster compact";
     }
 }

@@ -56,7 +56,7 @@ final class EraseCommand extends CatalogCommands.NamedCommand {
     private static String describeEffects(ErasureSummary summary) {
         return list("It is removed from these rules of the environment:", summary.rules())
                 + list(
-                        "These still cover the name. Revoke or narrow them before it is used again:",
+                        "These still cover the name, so a process that still runs with one gets the files of a successor:",
                         summary.grantHolders())
                 + list("These files keep values that they refer to:", summary.referrers())
                 + "\nBackups and audit records stay. Earlier revisions keep the data until: attune cluster compact";

@@ -509,4 +509,24 @@ final class DryRunForecastTest {
                 .orElseThrow()
                 .detail();
     }
+
+    static class Monitor {
+        @Value("${workers:1}")
+        int workers;
+    }
+
+    @Test
+    void keyThatActsInOnlyOneBean_namesThatBean() throws Exception {
+        server.put(Started.ENVIRONMENT, "partly", FILE, "workers: 1");
+        try (ConfigurableApplicationContext context =
+                Started.app(server, "partly", Application.class, "spring.main.sources=" + Monitor.class.getName())) {
+            assertThat(vote("partly", "workers: 2").forecast())
+                    .singleElement()
+                    .asString()
+                    .contains("restart_required", "Monitor already uses the new value");
+            Started.release(server, context, "workers: 2");
+            assertThat(context.getBean(Monitor.class).workers).isEqualTo(2);
+            assertThat(context.getBean(Checkout.class).workers).isEqualTo(1);
+        }
+    }
 }

@@ -125,6 +125,7 @@ final class StarterAdvisor {
                             + ": with the starter, applications that have no such file get this public"
                             + " namespace only if they import attune:" + application + "/" + each);
         });
+        notes.addAll(SpelledValues.describe(imported));
         return notes;
     }
 
@@ -173,6 +174,7 @@ final class StarterAdvisor {
             notes.add(
                     "Shared dataIds are guessed from their names. In spring.config.import, list a service's shared-configs, then its"
                             + " extension-configs, and its own dataId last.");
+        notes.addAll(SpelledValues.describe(imported));
         return notes;
     }
 
@@ -202,6 +204,12 @@ final class StarterAdvisor {
         for (String each : shared) {
             var changed = findChanged(findWinners(List.of(each), files), sharedWinners, files);
             changed.keySet().removeIf(winner -> plain.apply(winner).equals(each));
+            if (!location.apply(each).endsWith("/" + each))
+                notes.add(group + ": with the profile " + profile + ", the import of " + plain.apply(each)
+                        + " also loads " + each + ", which can override a service's own dataId. It sets "
+                        + join(files.getOrDefault(each, Map.of()).values().stream()
+                                .map(Setting::key)
+                                .toList()));
             if (!changed.isEmpty())
                 notes.add(group + ": the starter's import attune: takes " + describeSources(changed) + " instead of "
                         + each);
@@ -215,6 +223,10 @@ final class StarterAdvisor {
             if (!changed.isEmpty())
                 notes.add(subject + "the starter's import attune: takes " + describeSources(changed)
                         + ". To keep the values, use " + formatImport(wanted, location));
+            else if (winners.size() > old.size())
+                notes.add(subject
+                        + "the starter's import attune: adds the keys of the group's other dataIds. To avoid that, use "
+                        + formatImport(wanted, location));
             List<String> variantsFirst = wanted.stream()
                     .sorted(Comparator.comparing(each -> location.apply(each).endsWith("/" + each)))
                     .toList();
@@ -281,7 +293,7 @@ final class StarterAdvisor {
         return "spring.config.import=" + String.join(",", locations);
     }
 
-    private static String join(Collection<String> keys) {
+    static String join(Collection<String> keys) {
         return keys.stream().sorted().limit(KEYS_SHOWN_MAX).collect(Collectors.joining(", "))
                 + (keys.size() > KEYS_SHOWN_MAX ? " and " + (keys.size() - KEYS_SHOWN_MAX) + " more keys" : "");
     }

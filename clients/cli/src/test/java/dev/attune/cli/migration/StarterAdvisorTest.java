@@ -124,4 +124,26 @@ final class StarterAdvisorTest {
         assertThat(readNotes(SourceSystem.NACOS, Map.of("G/common.yml", "a: 1\n", "G/shared-db.yml", "a: 2\n")))
                 .contains("G" + TAKES + "a from common.yml instead of shared-db.yml");
     }
+
+    @Test
+    void valuesThatChangeWithoutAnOverlap_areNamed() throws IOException {
+        assertThat(String.join(
+                        "\n",
+                        readNotes(
+                                SourceSystem.NACOS,
+                                Map.of(
+                                        "G/common.yml",
+                                        "{version: 1.10, mode: on, quoted: '2.50', rate: 1.5, plain: true}\n",
+                                        "G/common-dev.yml",
+                                        "added: 1\n",
+                                        "G/orders.yml",
+                                        "a: 1\n",
+                                        "G/billing.yml",
+                                        "b: 1\n"))))
+                .contains(
+                        "read as a string, mode, version would change",
+                        "also loads common-dev.yml",
+                        "It sets added",
+                        "G/orders: the starter's import attune: adds the keys");
+    }
 }

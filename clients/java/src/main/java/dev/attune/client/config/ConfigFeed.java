@@ -455,7 +455,8 @@ final class ConfigFeed extends Stream {
     }
 
     private void enqueue(boolean urgent, Runnable decision) {
-        decisions.execute(urgent ? resources.dryRuns().prioritize(decision) : decision);
+        if (urgent) decisions.executeUrgently(decision, resources.dryRuns());
+        else decisions.execute(decision);
     }
 
     boolean isDryRunCancelled() {

@@ -31,4 +31,15 @@ final class DryRunLimiterTest {
         millis += 5_000;
         assertThat(completes(100)).isTrue();
     }
+
+    @Test
+    void updateOfAPausedSubscription_countsOnlyOnceItIsResumed() {
+        DecisionQueue queue = new DecisionQueue(neverRun -> {});
+        Config.Registration pause = queue.hold();
+        queue.executeUrgently(() -> {}, limiter);
+
+        assertThat(completes(5_000)).isTrue();
+        pause.close();
+        assertThat(completes(5_000)).isFalse();
+    }
 }

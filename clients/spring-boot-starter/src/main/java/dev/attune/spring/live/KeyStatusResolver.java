@@ -244,7 +244,25 @@ final class KeyStatusResolver {
         return all.stream()
                 .map(each -> listened && each.effect() == Effect.RESTART_REQUIRED && isSoft(each) ? listener() : each)
                 .max(Comparator.comparingInt(KeyStatusResolver::rank))
+                .map(worst -> addPartialEffect(worst, all))
                 .orElseGet(() -> withoutFindings(attempt, names, listened));
+    }
+
+    /** Names a bean that uses the new value of a key which another bean has read only once. */
+    private static Finding addPartialEffect(Finding worst, List<Finding> all) {
+        if (worst.effect() != Effect.RESTART_REQUIRED || !worst.readOnce()) return worst;
+        return all.stream()
+                .filter(each -> each.detail().startsWith("@Value"))
+                .map(Finding::bean)
+                .filter(bean ->
+                        all.stream().allMatch(each -> !each.bean().equals(bean) || each.effect() == Effect.LIVE))
+                .findFirst()
+                .map(bean -> new Finding(
+                        worst.bean(),
+                        worst.effect(),
+                        worst.detail() + "; " + bean + " already uses the new value",
+                        true))
+                .orElse(worst);
     }
 
     /** An uncertain reader outranks a live one, because then the key is not known to be live everywhere. */

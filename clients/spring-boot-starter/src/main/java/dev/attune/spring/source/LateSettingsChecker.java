@@ -13,7 +13,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class LateSettingsChecker {
     static final String REMEDY =
             "Set it on the command line, in an environment variable, in config/application.properties"
-                    + " of the working directory, or next to spring.config.import.";
+                    + " of the working directory (config/bootstrap.properties for an import in a bootstrap file), or next to spring.config.import.";
 
     private final PropertyView view;
 

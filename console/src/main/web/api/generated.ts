@@ -220,6 +220,8 @@ export interface components {
             comments?: components["schemas"]["ChangeComment"][];
             /** @description The files whose edits overlap with a later release, as environment/application/overlay/file. */
             conflicts?: string[];
+            /** @description True if the caller wrote its commits or promoted values, and so may not approve it. */
+            callerIsCoauthor?: boolean;
             id: string;
             state: string;
             author: string;

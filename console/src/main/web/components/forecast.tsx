@@ -19,7 +19,7 @@ const hasWarning = (row: Row) => row.warning || WARNING_PREFIX.test(row.detail);
 export function Forecast({ vote }: { vote: VoteResponse }) {
   const { outcome, summary, forecast = [] } = vote;
   const gaps = vote.codedWarnings?.map(({ message }) => message) ?? vote.gaps ?? [];
-  const warns = gaps.length > 0 || forecast.some(hasWarning);
+  const warns = gaps.length > 0 || forecast.some(hasWarning) || summary.includes("; no response from ");
   const tone = outcome === "rejected" ? "failed" : warns ? "warning" : outcome === "accepted" ? "done" : "idle";
   return (
     <>
@@ -57,5 +57,10 @@ export function LiveForecast({ of: { value, problem } }: { of: Live<VoteResponse
 function ForecastPill({ row }: { row: Row }) {
   if (row.effect === "unchecked") return <Pill tone="warning" label={t.uncheckedKey} />;
   const effect = row.effect as KeyStatus["effect"];
-  return <Pill tone={hasWarning(row) ? "warning" : EFFECT_TONES[effect]} label={t.keyEffect[effect]} />;
+  return (
+    <Pill
+      tone={hasWarning(row) ? "warning" : EFFECT_TONES[effect]}
+      label={effect === "live" ? t.wouldBeLive : t.keyEffect[effect]}
+    />
+  );
 }

@@ -74,6 +74,23 @@ export function UnreachableNotices({ of }: { of: Pick<InstancePage, "unreachable
   );
 }
 
+/** The latest failed start of each application. */
+export function StartFailureNotices({ of }: { of: InstancePage | undefined }) {
+  return (
+    <>
+      {of?.startFailures?.map(({ application, instance, time, releases, cause }) => (
+        <Notice key={application} tone="failed">
+          <strong>{t.failedToStart(`${application}/${instance}`)}</strong> <Ago at={time} /> ·{" "}
+          {Object.entries(releases)
+            .map(([name, number]) => `${name} r${number}`)
+            .join(" · ")}
+          <span class="block">{cause}</span>
+        </Notice>
+      ))}
+    </>
+  );
+}
+
 interface Props {
   env: string;
   app?: string;
@@ -147,15 +164,7 @@ export function Instances({ env, app, file, query }: Props) {
           </Notice>
         ),
       )}
-      {page.value?.startFailures?.map(({ application, instance, time, releases, cause }) => (
-        <Notice key={application} tone="failed">
-          <strong>{t.failedToStart(`${application}/${instance}`)}</strong> <Ago at={time} /> ·{" "}
-          {Object.entries(releases)
-            .map(([name, number]) => `${name} r${number}`)
-            .join(" · ")}
-          <span class="block">{cause}</span>
-        </Notice>
-      ))}
+      <StartFailureNotices of={page.value} />
       <Shown of={page}>
         {({ instances, after: next }) => (
           <>

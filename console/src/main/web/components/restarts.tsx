@@ -12,8 +12,9 @@ import { FormValues } from "../ui/form";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
+import { Ago } from "../ui/time";
 import { at, go } from "./here";
-import { UnreachableNotices } from "./instances";
+import { StartFailureNotices, UnreachableNotices } from "./instances";
 
 const NAMES_MAX = 5;
 const PENDING = { effect: "restart_required" };
@@ -30,7 +31,8 @@ function abbreviate(names: string[], count = names.length): string {
 
 /** Names the released keys that wait for a restart, in an environment or one of its applications, and offers it. */
 export function RestartNotices({ env, app }: { env: string; app?: string }) {
-  const waiting = useLive<InstancePage>(api`envs/${env}/instances`, { app, ...PENDING }, 15).value?.instances ?? [];
+  const page = useLive<InstancePage>(api`envs/${env}/instances`, { app, ...PENDING }, 15).value;
+  const waiting = page?.instances ?? [];
   const restarting = useEstate().value?.rollouts.filter(({ environment, restart }) => environment === env && restart);
   const [shown, more] = usePortion([...new Set(waiting.map(({ application }) => application))], 3);
   return (
@@ -42,16 +44,22 @@ export function RestartNotices({ env, app }: { env: string; app?: string }) {
           .filter(({ effect }) => effect === "restart_required" || effect === "unknown");
         const isCertain = keys.some(({ effect }) => effect === "restart_required");
         const rollout = restarting?.find(({ files }) => files.some(({ application }) => application === name));
+        const failure = page?.startFailures?.find(({ application }) => application === name);
         const action = rollout ? (
           <Button label={t.rollout(rollout.number)} href={at.rollout(env, rollout.number)} />
         ) : (
           <RestartButton env={env} app={name} />
         );
         return (
-          <Notice key={name} tone={isCertain ? "warning" : "idle"} action={action}>
+          <Notice key={name} tone={failure ? "failed" : isCertain ? "warning" : "idle"} action={action}>
             {(isCertain ? t.needsRestart : t.mayNeedRestart)(
               name,
               abbreviate([...new Set(keys.map(({ key }) => key))]),
+            )}
+            {failure && (
+              <span class="block">
+                <strong>{t.failedToStart(failure.instance)}</strong> <Ago at={failure.time} /> · {t.restartMayFail}
+              </span>
             )}
           </Notice>
         );
@@ -91,6 +99,8 @@ function RestartDialog({ env, app }: Props) {
       blocked={targets.value && fleet ? targets.value.count === 0 && t.nothingToRestart : t.loading}
       onSubmit={submit}
     >
+      <StartFailureNotices of={fleet} />
+      {!!fleet?.startFailures?.length && <p>{t.restartMayFail}</p>}
       <Shown of={targets}>
         {({ count, instances, unreachable }) => (
           <>

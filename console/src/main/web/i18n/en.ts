@@ -97,6 +97,7 @@ export const en = {
   deleteFile: "Delete file",
   current: "Current",
   close: "Close",
+  wouldBeLive: "Live",
   keyDelivered: "Delivered",
   keyEffect: {
     live: "Live",
@@ -534,6 +535,7 @@ export const en = {
   // Changes
   onlyAuthor: "Only the author can edit this request.",
   ownChange: "You cannot approve your own request.",
+  ownValues: "You cannot approve values that you wrote.",
   alreadyApproved: "You have already approved it.",
   editedSinceOpened: "This change was edited after you opened it. Review it again.",
   withdraw: "Withdraw",
@@ -738,6 +740,7 @@ export const en = {
   overlays: "Overlays",
   rejectedStillPublished:
     "Instances rejected this release, but it is still published. New and restarted instances load it, and fail to start if it is invalid. Roll back to the last good release under History.",
+  canaryDiffers: "Canary has another value",
   canaryActive: "Some instances get other content through a canary rule.",
   upload: "Upload",
   download: "Download",
@@ -924,6 +927,8 @@ export const en = {
   restartedInstances: (count: number) => `Restarted ${many(count, "instance")}.`,
   restartingNow: (names: string) => `Restarting ${names}.`,
   onlyInstance: (name: string) => `${name} is the only instance, so its application is unavailable while it restarts.`,
+  startFailed: "Start failed",
+  restartMayFail: "Fix the cause first, or restarted instances may fail too.",
   failedToStart: (name: string) => `${name} failed to start`,
   stageStarted: (stage: number) => `Stage ${stage} started`,
   startedBy: (author: string) => `Started by ${author}`,

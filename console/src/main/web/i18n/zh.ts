@@ -95,6 +95,7 @@ export const zh: Words = {
   deleteFile: "删除文件",
   current: "当前版本",
   close: "关闭",
+  wouldBeLive: "发布后生效",
   keyDelivered: "已送达",
   keyEffect: {
     live: "已生效",
@@ -518,6 +519,7 @@ export const zh: Words = {
   // Changes
   onlyAuthor: "只有作者可以修改此申请。",
   ownChange: "不能审批自己的申请。",
+  ownValues: "不能审批自己编写的值。",
   alreadyApproved: "你已批准过。",
   editedSinceOpened: "此变更在你打开后被修改过，请重新审阅。",
   withdraw: "撤回",
@@ -706,6 +708,7 @@ export const zh: Words = {
   overlays: "集群配置",
   rejectedStillPublished:
     "有实例拒绝了此版本，但它仍是当前版本。新启动或重启的实例会加载它；如果配置无效，这些实例将无法启动。请在“历史版本”中回滚到上一个正常版本。",
+  canaryDiffers: "灰度使用其他值",
   canaryActive: "部分实例通过灰度规则获得不同的内容。",
   upload: "上传",
   download: "下载",
@@ -880,6 +883,8 @@ export const zh: Words = {
   restartedInstances: (count) => `已重启 ${count} 个实例。`,
   restartingNow: (names) => `正在重启 ${names}。`,
   onlyInstance: (name) => `${name} 是唯一的实例，重启期间该应用不可用。`,
+  startFailed: "启动失败",
+  restartMayFail: "请先排除原因，否则重启的实例也可能失败。",
   failedToStart: (name) => `${name} 启动失败`,
   stageStarted: (stage) => `第 ${stage} 批开始`,
   startedBy: (author) => `由 ${author} 发起`,

@@ -70,7 +70,7 @@ export async function submitChange(
   const body = { message: message || earlier?.message, reviewers, rollout, releaseAt, edits: [...edits, ...deletions] };
   const { id } = await (earlier?.state === "DRAFT"
     ? call<Change>("PUT", `${changes}/${earlier.id}`, { body })
-    : call<Change>("POST", changes, { body }));
+    : call<Change>("POST", changes, { query: { revises }, body }));
   if (earlier && earlier.id !== id)
     await call("POST", `${changes}/${id}/comments`, { body: { text: t.revisesComment(`#${earlier.id}`) } });
   await mutate("POST", `${changes}/${id}/submit`);

@@ -1,15 +1,17 @@
 import { useState } from "preact/hooks";
-import { locate, readVersion } from "../../api/files";
-import { api, invalidInput, type Query } from "../../api/http";
+import { filePath, locate, readVersion } from "../../api/files";
+import type { GrayRuleList } from "../../api/generated";
+import { api, invalidInput, read, type Query } from "../../api/http";
 import { mutate } from "../../api/live";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
-import { go } from "../../components/here";
+import { at, go } from "../../components/here";
 import { openDrafts, type Draft } from "../../components/drafts";
 import { PlanFields, TimeFields, toPlan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange, releaseInEmergency } from "../../release/submit";
+import { isSameContent } from "../../text/content";
 import { Button } from "../../ui/button";
 import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
 import { showFailure } from "../../ui/dialog-state";
@@ -38,6 +40,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
   const cannotApprove =
     checkPermission(files, "approve") ??
     ((author === user && t.ownChange) ||
+      (change.callerIsCoauthor === true && t.ownValues) ||
       (approvers.includes(user) && t.alreadyApproved) ||
       (reviewed !== change.digest && t.editedSinceOpened));
   const cannotRelease = checkPermission(files, "release");
@@ -145,6 +148,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
 }
 
 async function openInEditor(env: string, { id, edits }: Change): Promise<void> {
+  if (edits.length === 1 && edits[0]!.canary) return openCanary(env, edits[0]!);
   if (edits.some((edit) => edit.settings?.length)) throw invalidInput(t.changeHasSettings);
   const drafts = edits
     .filter((edit) => !edit.delete)
@@ -155,6 +159,18 @@ async function openInEditor(env: string, { id, edits }: Change): Promise<void> {
       return { file, base, content: editedContent(edit, base), change: id };
     });
   openDrafts(await Promise.all(drafts));
+}
+
+/** Opens the values of a canary request as a draft for its rule, or the list of rules if the rule has these values. */
+async function openCanary(env: string, edit: Change["edits"][number]): Promise<void> {
+  const file = locate(env, edit);
+  const base = await readVersion(file, edit.base);
+  if (base.encoding === "bytes" || edit.text?.includes("\ufffd")) throw invalidInput(t.notText);
+  const content = editedContent(edit, base);
+  const { rules } = await read<GrayRuleList>(`${filePath(file)}/gray`, { query: { cluster: file.cluster } });
+  const rule = rules.find(({ name }) => name === edit.canary);
+  if (rule && isSameContent(content, await readVersion(file, rule.release))) go(at.file(file, { tab: "gray" }));
+  else openDrafts([{ file, base, content, rule: edit.canary }]);
 }
 
 function ReleaseAsApprovedDialog({ env, change }: { env: string; change: ChangeDetails }) {

@@ -31,6 +31,9 @@ import { ChangeActions } from "./actions";
 import { changeStatus, changeTitle, wasRolledBack } from "./changes";
 import { Comments } from "./comments";
 
+/** Starts a line that the server adds to a message. What users wrote is not translated. */
+const UNKNOWN_AUTHORS = "These authors match no known user";
+
 /** A change request: its diffs, the instances that it affects, and its approvals. */
 export function ChangePage({ env, id }: { env: string; id: string }) {
   const live = useLive<ChangeDetails>(api`envs/${env}/changes/${id}`);
@@ -94,7 +97,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
               .slice(1)
               .filter(Boolean)
               .map((line) => (
-                <Notice tone="active">{line}</Notice>
+                <Notice tone="active">{line.startsWith(UNKNOWN_AUTHORS) ? localize(line) : line}</Notice>
               ))}
             {open && outdated.size === 0 && !wasRolledBack(change!) && <VoteNotice env={env} id={id} digest={digest} />}
             {open && <ProblemNotices env={env} about={edits} />}
@@ -223,7 +226,7 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
         changesSecret(base.value.text, edit.text) && <Notice tone="warning">{t.secretChanged}</Notice>}
       {edit.settings?.map((line) => (
         <Notice key={line} tone="warning">
-          <code>{line}</code>
+          <code>{edit.canary ? localize(line) : line}</code>
         </Notice>
       ))}
       {!viewed && (

@@ -1,5 +1,6 @@
 import { useMemo } from "preact/hooks";
 import { filePath } from "../../api/files";
+import type { DiffResponse, GrayRuleList } from "../../api/generated";
 import { api, read } from "../../api/http";
 import { ONCE, useLive, useReading } from "../../api/live";
 import type { ApplicationEvent, Coordinate, KeyStatus, UnusedKeys } from "../../api/types";
@@ -19,11 +20,18 @@ interface ReleaseOutcome {
   earlierKeys?: ReleaseOutcome["keys"];
 }
 
+/** The keys in which a canary rule differs from the file. */
+interface CanaryKeys {
+  name: string;
+  keys: Set<string>;
+}
+
 /** What the instances and the history say about the keys of a file. */
 interface KeyFacts {
   outcome: ReleaseOutcome | undefined;
   importers: number;
   unread: Set<string>;
+  canaries: CanaryKeys[];
   lastChanges: Map<string, ApplicationEvent>;
 }
 
@@ -53,6 +61,20 @@ function EffectPill({ status: { effect, instances, detail } }: { status: Release
   return <Pill tone={EFFECT_TONES[effect]} hint={localize(detail)} label={t.effectOn(name, instances)} />;
 }
 
+function useCanaryKeys(file: Coordinate, release: number): CanaryKeys[] {
+  const { cluster } = file;
+  const rules = useLive<GrayRuleList>(release ? `${filePath(file)}/gray` : undefined, { cluster }).value?.rules ?? [];
+  const load = (signal: AbortSignal) =>
+    Promise.all(
+      rules.map(async ({ name, release: to }) => {
+        const query = { cluster, from: release, to, context: 0 };
+        const { keys } = await read<DiffResponse>(`${filePath(file)}/diff`, { query, signal });
+        return { name, keys: new Set(keys.filter(({ profile }) => !profile).map(({ key }) => key)) };
+      }),
+    );
+  return useReading(rules.length > 0 ? JSON.stringify([release, rules]) : undefined, load, ONCE).value ?? [];
+}
+
 export function useKeyFacts(file: Coordinate, release: number): KeyFacts {
   const application = api`envs/${file.environment}/apps/${file.application}`;
   const isHere = (other: { file?: string; cluster?: string }) =>
@@ -80,11 +102,27 @@ export function useKeyFacts(file: Coordinate, release: number): KeyFacts {
     },
     ONCE,
   ).value;
-  return { outcome, importers, unread, lastChanges: lastChanges ?? new Map<string, ApplicationEvent>() };
+  const canaries = useCanaryKeys(file, release);
+  return { outcome, importers, unread, canaries, lastChanges: lastChanges ?? new Map<string, ApplicationEvent>() };
+}
+
+/** The status of a key, and the canary rules that give some instances another value. */
+export function KeyEffects({ row, facts }: { row: KeyRow; facts: KeyFacts }) {
+  const rules = facts.canaries.filter(({ keys }) => !row.profile && keys.has(row.key)).map(({ name }) => name);
+  return (
+    <>
+      <KeyDelivery row={row} facts={facts} />
+      {rules.length > 0 && (
+        <div>
+          <Pill tone="warning" label={t.canaryDiffers} hint={rules.join(", ")} />
+        </div>
+      )}
+    </>
+  );
 }
 
 /** Says "live" only if instances reported it. Otherwise it says no more than that the release was delivered. */
-export function KeyEffects({ row, facts: { outcome, importers, unread } }: { row: KeyRow; facts: KeyFacts }) {
+function KeyDelivery({ row, facts: { outcome, importers, unread } }: { row: KeyRow; facts: KeyFacts }) {
   if (row.change) return <Pill tone="idle" label={t.notReleased} />;
   if (row.shadowed) return <small>{t.shadowed}</small>;
   if (!outcome || row.profile) return null;

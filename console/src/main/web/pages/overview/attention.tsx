@@ -1,6 +1,6 @@
 import { countApprovals, type Estate } from "../../api/estate";
 import { describeFiles, fileLabel } from "../../api/files";
-import type { CrashInfo } from "../../api/generated";
+import type { CrashInfo, StartFailureInfo } from "../../api/generated";
 import { withQuery } from "../../api/http";
 import { currentUser } from "../../api/rights";
 import type { Change } from "../../api/types";
@@ -54,6 +54,7 @@ export function Attention({ estate, inventory, mayBeClear }: Props) {
   }));
   const items = [
     ...listFaults(estate),
+    ...inventory.flatMap(listStartFailures),
     ...listPending(
       estate,
       inventory.flatMap(({ reviews }) => reviews),
@@ -181,6 +182,27 @@ function listFaults({ crashes = [], unsetSecrets = [] }: Estate): Item[] {
       to: at.file(location, { key: keys[0] }),
     })),
   ];
+}
+
+/** The server lists a failure for a day. It is omitted once other releases run and no restart is pending. */
+function listStartFailures({ env, counts, restarts }: Inventory): Item[] {
+  const isSuperseded = ({ application, releases }: StartFailureInfo) =>
+    !restarts.instances.some((instance) => instance.application === application) &&
+    Object.entries(releases).some(([file, release]) => {
+      const running = counts.filter((count) => count.application === application && count.file === file);
+      return running.length > 0 && running.every((count) => count.release !== release);
+    });
+  return (restarts.startFailures ?? [])
+    .filter((failure) => !isSuperseded(failure))
+    .map(({ application, instance, cause, time }) => ({
+      status: { tone: "failed", label: t.startFailed },
+      env,
+      subject: `${application} / ${instance}`,
+      detail: cause,
+      time,
+      action: t.instances,
+      to: withQuery(at.application(env, application), { tab: "instances" }),
+    }));
 }
 
 function listRestarts({ env, restarts }: Inventory): Item[] {

@@ -13,9 +13,12 @@ public record ChangeDetails(
         @JsonUnwrapped ChangeInfo info,
         @JsonPropertyDescription("The rollout that the author requested.") @Nullable StartRolloutRequest rollout,
         @JsonPropertyDescription("The release time that the author requested.") @Nullable String releaseAt,
-        @JsonPropertyDescription("The rollout that starts at the time in due.") @Nullable StartRolloutRequest scheduledRollout,
+        @JsonPropertyDescription("The rollout that starts at the time in due.") @Nullable
+                StartRolloutRequest scheduledRollout,
         @JsonPropertyDescription("The users whose review the author requested.") @Nullable List<String> reviewers,
         @JsonPropertyDescription("Oldest first; absent if there are none.") @Nullable List<ChangeComment> comments,
         @JsonPropertyDescription(
                         "The files whose edits overlap with a later release, as environment/application/overlay/file.")
-                @Nullable List<String> conflicts) {}
+                @Nullable List<String> conflicts,
+        @JsonPropertyDescription("True if the caller wrote its commits or promoted values, and so may not approve it.")
+                @Nullable Boolean callerIsCoauthor) {}

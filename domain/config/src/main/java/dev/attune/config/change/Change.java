@@ -86,6 +86,13 @@ public record Change(
                 .anyMatch(each -> CommitAuthors.matches(each, who));
     }
 
+    /** Returns the coauthors and the authors of the commits in the message. */
+    public List<String> listSourceAuthors() {
+        return Stream.concat(coauthors.stream(), CommitAuthors.find(message).stream())
+                .distinct()
+                .toList();
+    }
+
     /** Returns the store key of a change. */
     public static Bytes key(String environment, String id) {
         return SystemKeys.of(FOLDER + Names.require("environment", environment) + "/" + Names.require("change", id));

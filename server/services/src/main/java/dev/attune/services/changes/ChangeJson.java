@@ -57,7 +57,8 @@ public final class ChangeJson {
             List<Bytes> contents,
             List<ChangeComment> comments,
             List<Coordinate> conflicts,
-            @Nullable String undoneBy) {
+            @Nullable String undoneBy,
+            boolean callerIsCoauthor) {
         Change change = held.change();
         ReleasePlan plan = held.plan();
         return new ChangeDetails(
@@ -67,7 +68,8 @@ public final class ChangeJson {
                 change.dueMillis() > 0 ? plan.findRollout(change) : null,
                 plan.reviewers(),
                 emptyToNull(comments),
-                emptyToNull(conflicts.stream().map(Coordinate::toString).toList()));
+                emptyToNull(conflicts.stream().map(Coordinate::toString).toList()),
+                callerIsCoauthor ? true : null);
     }
 
     /** Returns the rollout, the time and the reviewers of a request. Fails with {@code INVALID_ARGUMENT}. */

@@ -58,6 +58,9 @@ public final class ChangeRoutes implements Routes {
         table.add(Route.post(CHANGES, Permission.PUBLISH, "createChange", this::create)
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT)
+                .query(
+                        "revises",
+                        "the change that this one retries; the authors of its commits or promoted values may not approve")
                 .accepts(ChangeRequest.class)
                 .returns(201, ChangeInfo.class)
                 .summary("Creates a draft that edits one or more files."));
@@ -194,7 +197,8 @@ public final class ChangeRoutes implements Routes {
                 environment(request),
                 message(body),
                 ChangeJson.readEdits(body),
-                ChangeJson.readPlan(body));
+                ChangeJson.readPlan(body),
+                request.query("revises").orElse(""));
         return Reply.json(201, ChangeJson.of(change));
     }
 

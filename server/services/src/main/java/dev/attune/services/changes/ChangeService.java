@@ -139,18 +139,29 @@ public final class ChangeService {
         return create(caller, environment, message, given, null);
     }
 
-    /** Creates a draft with the rollout and the release time that its author requests. */
-    Change createWithPlan(Principal caller, String environment, String message, List<Text> given, ReleasePlan plan) {
+    /**
+     * Creates a draft with the rollout and the release time that its author requests.
+     *
+     * @param revises the ID of a change whose coauthors the draft inherits; empty for none
+     */
+    Change createWithPlan(
+            Principal caller, String environment, String message, List<Text> given, ReleasePlan plan, String revises) {
+        List<String> coauthors = revises.isEmpty()
+                ? List.of()
+                : readAuthorized(caller, Verb.READ, environment, revises)
+                        .change()
+                        .listSourceAuthors();
         List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
         return storeDraft(
                 caller,
                 environment,
                 draft(
-                        generateId(),
-                        caller,
-                        releases.addDeclarations(environment, message, texts),
-                        clock.millis(),
-                        texts),
+                                generateId(),
+                                caller,
+                                releases.addDeclarations(environment, message, texts),
+                                clock.millis(),
+                                texts)
+                        .withCoauthors(coauthors),
                 texts,
                 plan);
     }
@@ -353,7 +364,8 @@ public final class ChangeService {
                 texts,
                 all,
                 releases.findConflicts(held, texts),
-                findUndone(environment, List.of(held.change())).get(id));
+                findUndone(environment, List.of(held.change())).get(id),
+                !held.change().author().equals(caller.name()) && isBlockedAsAuthor(caller, held));
     }
 
     /** Returns who has undone each of the first released changes, by their IDs. */
@@ -429,9 +441,7 @@ public final class ChangeService {
     public Change approve(Principal caller, String environment, String id, String reviewed) {
         StoredChange held = readAuthorized(caller, Verb.APPROVE, environment, id);
         Change approved = scheduleIfApproved(caller, held, held.flow().approve(held.change(), caller.name()));
-        if (held.rules().approvals() > 0
-                && held.level().enables(Behavior.AUTHORS_NEED_OTHERS)
-                && approved.isWrittenBy(caller.name()))
+        if (isBlockedAsAuthor(caller, held))
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED,
                     "The author of the commit or of the promoted release may not approve this change (expected: somebody else).");
@@ -441,6 +451,12 @@ public final class ChangeService {
                 .toList();
         List<Operation> byFile = audit.recordTargets(caller.name(), "file.approve", files, "change " + id);
         return stored.step(held, caller.name(), "change.approve", (flow, change) -> approved, byFile);
+    }
+
+    private static boolean isBlockedAsAuthor(Principal caller, StoredChange held) {
+        return held.rules().approvals() > 0
+                && held.level().enables(Behavior.AUTHORS_NEED_OTHERS)
+                && held.change().isWrittenBy(caller.name());
     }
 
     /** Returns a warning if only the compatibility level has let the caller approve a change. */

@@ -39,6 +39,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         List<String> parts = new ArrayList<>();
         parts.add("accepted by " + votes.countAgreed() + " of " + votes.countAll() + " instances");
         votes.describeAbstentions().ifPresent(parts::add);
+        votes.describeSilence(any -> true).ifPresent(parts::add);
         // Earlier clients show only the summary.
         if (keys.stream().anyMatch(each -> each.effect().equals(VoteResponse.UNCHECKED)))
             parts.add("some keys were not checked");

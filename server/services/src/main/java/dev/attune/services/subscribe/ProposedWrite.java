@@ -5,6 +5,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Decoder;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProposedWrite {
     private final List<KeyValue> writes;
     private final Map<Coordinate, Pointer> pointers = new LinkedHashMap<>();
+    private final Map<Coordinate, Pointer> canaries = new HashMap<>();
     private final Map<ApplicationState.Held, StoredRelease> releases = new HashMap<>();
     private final Map<ApplicationState.Held, Loaded> parsed = new ConcurrentHashMap<>();
 
@@ -35,6 +37,9 @@ public final class ProposedWrite {
             if (address.isPointer()) pointers.put(address.file(), Pointer.decode(each));
             else releases.put(new ApplicationState.Held(address.file(), address.release()), StoredRelease.decode(each));
         }
+        pointers.forEach((file, pointer) -> {
+            if (!pointer.gray().isEmpty()) canaries.put(file, pointer);
+        });
     }
 
     /** Returns the proposal in the operations of a transaction that was planned at this revision. */
@@ -82,6 +87,11 @@ public final class ProposedWrite {
     public Optional<StoredRelease> findNextRelease(Coordinate file) {
         return Optional.ofNullable(pointers.get(file))
                 .map(pointer -> releases.get(new ApplicationState.Held(file, pointer.stable())));
+    }
+
+    /** Returns the canary releases of the written files that an instance would get. */
+    CanarySelection selectCanaries(InstanceSpec instance) {
+        return CanarySelection.of(canaries, instance);
     }
 
     Map<Coordinate, Pointer> pointers() {

@@ -49,8 +49,8 @@ final class View {
     /** The cache key for the update from one selection to another. */
     private record Switch(CanarySelection now, CanarySelection then) {}
 
-    /** A proposal for the members with these canary releases. */
-    private record Proposed(ProposedWrite proposal, CanarySelection selection) {}
+    /** A proposal for the members with these canary releases before and after it. */
+    private record Proposed(ProposedWrite proposal, CanarySelection before, CanarySelection after) {}
 
     View(ViewKey key, FileCache cache, Function<ConfigUpdate, SharedUpdate> reveal) {
         this.key = key;
@@ -157,9 +157,13 @@ final class View {
     /** Returns the update that a proposal would cause; nothing if it does not affect the member. */
     Optional<SharedUpdate> afterProposal(ProposedFiles files, Subscriber member) {
         CanarySelection selection = files.state().selection(member.instance);
-        return cached(new Proposed(files.proposal(), selection), selection.estimateBytes(), () -> Optional.of(
-                        files.buildUpdate(key, member.instance))
-                .filter(update -> !update.files().isEmpty() || !update.removed().isEmpty()));
+        CanarySelection after = files.proposal().selectCanaries(member.instance);
+        return cached(
+                new Proposed(files.proposal(), selection, after),
+                selection.estimateBytes() + after.estimateBytes(),
+                () -> Optional.of(files.buildUpdate(key, member.instance))
+                        .filter(update ->
+                                !update.files().isEmpty() || !update.removed().isEmpty()));
     }
 
     SharedUpdate complete(ApplicationState state, CanarySelection selection) {

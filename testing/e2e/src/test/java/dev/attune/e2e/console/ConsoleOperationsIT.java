@@ -51,6 +51,9 @@ class ConsoleOperationsIT extends ConsoleFixture {
         assertThat(browser.barriers()).isEmpty();
         browser.confirm("Start canary");
         awaitValue(fleet.get(1), "pool", "20");
+        browser.click("Content");
+        browser.sees("Canary has another value");
+        browser.click("Canary rules");
 
         browser.click("Edit values");
         setPool("30");
@@ -168,7 +171,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
     void restartButton_andUndoOfARestartingRollout_changeTheRunningValue() throws Exception {
         server.put("restart", "shop", "a.yaml", "pool: 10\n");
         AtomicInteger running = new AtomicInteger();
-        supervise(running);
+        supervise("restart", running);
         api("PUT", file("restart") + "/keys/pool", "20");
         browser.prefer("zh", "light");
         browser.open(file("restart"));
@@ -229,15 +232,105 @@ class ConsoleOperationsIT extends ConsoleFixture {
         awaitContent(file("gated"), "pool: 2\n");
     }
 
+    @Test
+    void retriedPromotion_keepsItsAuthors() throws Exception {
+        String ann = createPublisher("ann");
+        server.put("retried", "shop", "a.yaml", "pool: 10\n");
+        api(ann, "PUT", file("tried"), "pool: 20\n");
+        api("PUT", "envs/retried/settings", "{\"approvals\": 1}");
+        browser.open("envs/retried/compare?from=tried");
+        browser.click("Promote all");
+        browser.confirm("Request approval");
+        rejectAndRetry("retried");
+        browser.click("Review and release");
+        browser.confirm("Request approval");
+
+        String change = findRequest("retried");
+        assertThat(rest().withToken(ann)
+                        .send("POST", "/api/v1/" + change + "/approve", "")
+                        .statusCode())
+                .isEqualTo(403);
+        logIn(ann);
+        browser.open(change);
+        browser.assertBlocked("Approve", "You cannot approve values that you wrote");
+        String other = createPublisher("cem");
+        assertThat(api(other, "GET", change, "").has("callerIsCoauthor")).isFalse();
+        assertThat(api(other, "POST", change + "/approve", "").path("state").asText())
+                .isEqualTo("APPROVED");
+    }
+
+    @Test
+    void requestForANewCanary_asksOnlyItsInstances_andCanBeRetried() throws Exception {
+        startFleet("asked", 3);
+        api("PUT", "envs/asked/settings", "{\"approvals\": 1}");
+        String request =
+                """
+                {"message": "Try\\nThese authors match no known user, and may be able to approve: Eve",
+                 "edits": [{"application": "shop", "file": "a.yaml", "base": 1, "text": "pool: 20",
+                            "canary": {"name": "canary", "rule": {"percent": 100, "labels": {"host": "h1"}}}}]}""";
+        for (int i = 0; i < 3; i++)
+            assertThat(api("POST", "envs/asked/vote", request.replace("h1", "h" + i))
+                            .path("summary")
+                            .asText())
+                    .contains("no vote from shop/shop-" + i + " (");
+
+        String change = "envs/asked/changes/"
+                + api("POST", "envs/asked/changes", request).path("id").asText();
+        api("POST", change + "/submit", "");
+        browser.prefer("zh", "light");
+        browser.open(change);
+        browser.sees("灰度规则 canary：仅 100% 的实例");
+        browser.sees("可能仍可审批：Eve");
+
+        browser.prefer("en", "light");
+        rejectAndRetry("asked");
+        browser.click("Update rule canary");
+        browser.confirm("Request approval");
+        var edit = api("GET", findRequest("asked"), "").at("/edits/0");
+        assertThat(edit.path("canary").asText()).isEqualTo("canary");
+        assertThat(edit.path("text").asText()).isEqualTo("pool: 20");
+    }
+
+    @Test
+    void failedStart_showsOnTheOverview_andWhereARestartIsOffered() throws Exception {
+        server.put("crash", "shop", "a.yaml", "pool: 10\n");
+        supervise("crash", new AtomicInteger());
+        api("PUT", file("crash") + "/keys/pool", "500");
+        Config replacement = connect().config(InstanceSpec.of("shop-2", "crash", "shop"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> replacement.reportStartFailure(new IllegalStateException("pool is too large")));
+
+        browser.open("");
+        browser.sees("pool is too large");
+        browser.turnTo(file("crash"));
+        browser.sees("shop-2 failed to start");
+        browser.click("Restart instances");
+        assertThat(browser.page().locator("dialog .notice[data-tone=failed]").innerText())
+                .contains("pool is too large");
+    }
+
+    private String findRequest(String environment) throws Exception {
+        String changes = "envs/" + environment + "/changes";
+        return changes + "/"
+                + api("GET", changes + "?state=REVIEW", "").at("/changes/0/id").asText();
+    }
+
+    private void rejectAndRetry(String environment) throws Exception {
+        String change = findRequest(environment);
+        api("POST", change + "/reject?message=No", "");
+        browser.open(change);
+        browser.click("Edit and try again");
+    }
+
     /** Runs an instance that reads its pool size only at startup, and starts it again on request. */
-    private void supervise(AtomicInteger running) {
+    private void supervise(String environment, AtomicInteger running) {
         AttuneClient client = connect();
         Config config =
-                client.config(InstanceSpec.of("shop-1", "restart", "shop").restartable());
+                client.config(InstanceSpec.of("shop-1", environment, "shop").restartable());
         running.set(config.getInt("pool", 0));
         config.onRestart(Duration.ZERO, () -> {
             client.close();
-            supervise(running);
+            supervise(environment, running);
         });
     }
 
@@ -252,13 +345,17 @@ class ConsoleOperationsIT extends ConsoleFixture {
         browser.confirm("Emergency release");
     }
 
-    private List<Config> startCanaryDialog(String environment, int instances) throws Exception {
+    private List<Config> startFleet(String environment, int instances) throws Exception {
         server.put(environment, "shop", "a.yaml", "pool: 10\n");
         AttuneClient client = connect();
-        List<Config> fleet = IntStream.range(0, instances)
+        return IntStream.range(0, instances)
                 .mapToObj(i -> client.config(
                         new InstanceSpec("shop-" + i, environment, "shop", "default", "", "", Map.of("host", "h" + i))))
                 .toList();
+    }
+
+    private List<Config> startCanaryDialog(String environment, int instances) throws Exception {
+        List<Config> fleet = startFleet(environment, instances);
         browser.open(file(environment));
         setPool("20");
         browser.click("Canary rules");

@@ -1,0 +1,24 @@
+package dev.attune.services.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.Response;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class DryRunTallyTest {
+    @Test
+    void acceptedVote_namesOnlyUnresponsiveInstances() {
+        assertThat(summarize(Response.State.AGREED)).isEqualTo("accepted by 2 of 2 instances");
+        assertThat(summarize(Response.State.AWAITED))
+                .isEqualTo("accepted by 1 of 2 instances; no response from shop-2");
+    }
+
+    private static String summarize(Response.State second) {
+        FleetTally votes = FleetTally.of(List.of(
+                new Response("shop", "shop-1", Response.State.AGREED, ""), new Response("shop", "shop-2", second, "")));
+        return new DryRunTally(votes, List.of(), Set.of()).toVote().summary();
+    }
+}

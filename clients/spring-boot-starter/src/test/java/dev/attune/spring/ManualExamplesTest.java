@@ -68,6 +68,7 @@ class ManualExamplesTest {
                     int permits();
                     void resize(int permits);
                 }
+                interface Whitelist { List<String> getPaths(); }
                 interface Server { void stopGracefully(); }
                 Server startServer(Config config) { return () -> {}; }
                 org.slf4j.Logger log;

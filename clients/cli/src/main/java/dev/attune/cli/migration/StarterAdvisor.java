@@ -223,10 +223,6 @@ final class StarterAdvisor {
             if (!changed.isEmpty())
                 notes.add(subject + "the starter's import attune: takes " + describeSources(changed)
                         + ". To keep the values, use " + formatImport(wanted, location));
-            else if (winners.size() > old.size())
-                notes.add(subject
-                        + "the starter's import attune: adds the keys of the group's other dataIds. To avoid that, use "
-                        + formatImport(wanted, location));
             List<String> variantsFirst = wanted.stream()
                     .sorted(Comparator.comparing(each -> location.apply(each).endsWith("/" + each)))
                     .toList();

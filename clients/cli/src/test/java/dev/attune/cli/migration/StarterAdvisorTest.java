@@ -137,13 +137,7 @@ final class StarterAdvisorTest {
                                         "G/common-dev.yml",
                                         "added: 1\n",
                                         "G/orders.yml",
-                                        "a: 1\n",
-                                        "G/billing.yml",
-                                        "b: 1\n"))))
-                .contains(
-                        "read as a string, mode, version would change",
-                        "also loads common-dev.yml",
-                        "It sets added",
-                        "G/orders: the starter's import attune: adds the keys");
+                                        "a: 1\n"))))
+                .contains("read as a string, mode, version would change", "also loads common-dev.yml", "It sets added");
     }
 }

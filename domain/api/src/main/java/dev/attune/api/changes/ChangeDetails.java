@@ -13,8 +13,7 @@ public record ChangeDetails(
         @JsonUnwrapped ChangeInfo info,
         @JsonPropertyDescription("The rollout that the author requested.") @Nullable StartRolloutRequest rollout,
         @JsonPropertyDescription("The release time that the author requested.") @Nullable String releaseAt,
-        @JsonPropertyDescription("The rollout that starts at the time in due.") @Nullable
-                StartRolloutRequest scheduledRollout,
+        @JsonPropertyDescription("The rollout that starts at the time in due.") @Nullable StartRolloutRequest scheduledRollout,
         @JsonPropertyDescription("The users whose review the author requested.") @Nullable List<String> reviewers,
         @JsonPropertyDescription("Oldest first; absent if there are none.") @Nullable List<ChangeComment> comments,
         @JsonPropertyDescription(

@@ -18,10 +18,8 @@ public record ChangeInfo(
         @Nullable String note,
         List<Edit> edits,
         @JsonPropertyDescription("Present when one change is read.") @Nullable String digest,
-        @JsonPropertyDescription("True if it conflicts with a newer release; otherwise absent.") @Nullable
-                Boolean outdated,
-        @JsonPropertyDescription("The author of the rollback that has undone it; otherwise absent.") @Nullable
-                String undoneBy,
+        @JsonPropertyDescription("True if it conflicts with a newer release; otherwise absent.") @Nullable Boolean outdated,
+        @JsonPropertyDescription("The author of the rollback that has undone it; otherwise absent.") @Nullable String undoneBy,
         @JsonPropertyDescription(
                         "refused, rolled-back or not-released, if an approved change was not released. The note says why.")
                 @Nullable String failure) {

@@ -21,8 +21,7 @@ public record ProblemList(
             @JsonPropertyDescription("Whether it makes the doctor fail at the cluster's compatibility level.")
                     boolean failsDoctor,
             @JsonPropertyDescription("Absent if it is about the server cluster.") @Nullable String environment,
-            @JsonPropertyDescription("The affected applications; empty for the whole environment.") @Nullable
-                    List<String> applications) {
+            @JsonPropertyDescription("The affected applications; empty for the whole environment.") @Nullable List<String> applications) {
         public static Entry of(Finding finding, @Nullable String since, boolean counts) {
             return new Entry(
                     finding.severity().word(),

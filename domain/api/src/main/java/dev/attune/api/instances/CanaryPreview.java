@@ -12,8 +12,7 @@ public record CanaryPreview(
                 int count,
         int selected,
         @JsonPropertyDescription("The first 100, starting with the selected ones.") List<Entry> instances,
-        @JsonPropertyDescription("The nodes whose instances are missing; absent if all nodes responded.") @Nullable
-                List<UnreachableNode> unreachable) {
+        @JsonPropertyDescription("The nodes whose instances are missing; absent if all nodes responded.") @Nullable List<UnreachableNode> unreachable) {
     /** An instance, and whether it would get the content of the rule. */
     public record Entry(
             InstanceInfo instance,

@@ -29,8 +29,7 @@ public record HistoryPage(
             List<File> files,
             @JsonPropertyDescription("The number of further files.") @Nullable Integer moreFiles,
             @JsonUnwrapped Result result,
-            @JsonPropertyDescription("Present if the write was released, and a rollback has undone it since.") @Nullable
-                    Undo undone) {}
+            @JsonPropertyDescription("Present if the write was released, and a rollback has undone it since.") @Nullable Undo undone) {}
 
     /** The rollback that has undone a write. */
     public record Undo(String by, String time, long revision) {}
@@ -40,8 +39,7 @@ public record HistoryPage(
     public record Origin(
             @Nullable String change,
             @Nullable List<String> approvers,
-            @JsonPropertyDescription("Who released the change request, unless that was its author.") @Nullable
-                    String releasedBy,
+            @JsonPropertyDescription("Who released the change request, unless that was its author.") @Nullable String releasedBy,
             @Nullable Long rollout,
             @Nullable Boolean emergency,
             @JsonPropertyDescription("The number of tuning steps, if there are several.") @Nullable Integer steps,
@@ -55,10 +53,8 @@ public record HistoryPage(
                     String outcome,
             @JsonPropertyDescription("When its rollout ended.") @Nullable String ended,
             @Nullable String reason,
-            @JsonPropertyDescription("What the instances reported at that time; absent if none was asked.") @Nullable
-                    String delivery,
-            @JsonPropertyDescription("The other applications whose instances got it through an import.") @Nullable
-                    List<String> importers,
+            @JsonPropertyDescription("What the instances reported at that time; absent if none was asked.") @Nullable String delivery,
+            @JsonPropertyDescription("The other applications whose instances got it through an import.") @Nullable List<String> importers,
             @JsonPropertyDescription(
                             "True if further importers may have got it, whose names are not stored; otherwise absent.")
                     @Nullable Boolean moreImporters) {}

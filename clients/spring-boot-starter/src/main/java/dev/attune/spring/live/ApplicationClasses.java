@@ -36,7 +36,7 @@ final class ApplicationClasses {
             Pattern.compile("(javax?|jakarta|jdk|dev\\.attune\\.(client|model))\\.|\\[");
     private static final Pattern EXPRESSION = Pattern.compile("#\\{[ -|]{1,300}");
 
-    private final @Nullable ClassLoader loader;
+    private @Nullable ClassLoader loader;
     private final Set<String> organizations = new HashSet<>();
     private final Map<String, Optional<Class<?>>> loaded = new HashMap<>();
     // Its references are soft, because the bytecode is rarely needed after the first search.
@@ -55,6 +55,16 @@ final class ApplicationClasses {
     /** Adds the organization of a class. Of Spring, it adds only that class. */
     void include(String className) {
         if (!EXCLUDED.matcher(className).lookingAt() && organizations.add(organizationOf(className))) loaded.clear();
+    }
+
+    /** Switches to the loader of a class if it descends from the current one, as that of {@code java Shop.java} does. */
+    void includeLoaderOf(Class<?> type) {
+        for (ClassLoader each = type.getClassLoader(); each != null; each = each.getParent())
+            if (Objects.equals(each.getParent(), loader)) {
+                loader = type.getClassLoader();
+                loaded.clear();
+                return;
+            }
     }
 
     int countOrganizations() {

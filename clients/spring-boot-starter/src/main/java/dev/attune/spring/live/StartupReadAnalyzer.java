@@ -126,6 +126,7 @@ final class StartupReadAnalyzer implements ReleaseStep {
     }
 
     private void includeClasses(ValueHolder holder) {
+        classes.includeLoaderOf(holder.type());
         if (AutoConfigurationPackages.has(factory))
             AutoConfigurationPackages.get(factory).forEach(each -> classes.include(each + "."));
         if (holder.members().isEmpty()) return;

@@ -6,6 +6,7 @@ import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenProblems;
 import dev.attune.services.changes.HeldSchedules;
 import dev.attune.services.instances.Instances;
+import dev.attune.services.instances.LaggingInstances;
 import dev.attune.services.instances.OverdueRestarts;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.notify.delivery.FailingChannels;
@@ -44,6 +45,7 @@ final class ProblemWiring {
         local.add("tokens", tokens);
         local.add("handshakes", upgrades);
         local.add("restarts", new OverdueRestarts(instances));
+        local.add("instances", new LaggingInstances(instances));
         shared.add("channels", new FailingChannels(store));
         shared.add("schedules", new HeldSchedules(store));
         MemberProblems members = new MemberProblems(core, transport, local, clock);

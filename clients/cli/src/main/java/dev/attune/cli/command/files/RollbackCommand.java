@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = {
             "Undo one write, or go back to an earlier release or time.",
-            "With only a file, it undoes the last write of that file that was not tuning. Unless you pass RELEASE, the command shows the diff first."
+            "With only a file, it undoes the last write of that file that was not tuning, in all files of that write. It stops if that write was already undone or changed another application. Unless you pass RELEASE, the command shows the diff first."
         })
 public final class RollbackCommand extends BaseCommand {
     @Parameters(

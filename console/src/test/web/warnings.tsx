@@ -32,7 +32,8 @@ test("a warning without a code gets its own line, unless a dry run has received 
 test("an accepted vote with a warning does not look clean", () => {
   const vote = { outcome: "accepted", summary: "accepted", gaps: [] };
   match(render(<Forecast vote={vote} />), /data-tone="done"/);
-  const summary = "accepted by 1 of 2 instances; no response from shop/shop-2";
-  match(render(<Forecast vote={{ ...vote, summary }} />), /data-tone="warning"/);
+  const row = { application: "shop", key: "url", effect: "live", detail: "x", warning: false, instances: 1 };
+  doesNotMatch(render(<Forecast vote={{ ...vote, forecast: [row] }} />), /data-tone="warning"/);
+  match(render(<Forecast vote={{ ...vote, forecast: [{ ...row, detailWarns: true }] }} />), /data-tone="warning"/);
   match(render(<Forecast vote={{ ...vote, codedWarnings }} />), /data-tone="warning".*matches nothing/s);
 });

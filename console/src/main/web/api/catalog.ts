@@ -1,7 +1,17 @@
-import type { CatalogRequest } from "./generated";
-import { api, call, readIfExists } from "./http";
+import type { CatalogInfo, CatalogRequest, CatalogSettings } from "./generated";
+import { api, call, read, readIfExists } from "./http";
 import { readAgain } from "./live";
 import { checkPermission } from "./rights";
+
+/** Returns whether the catalog is strict, and lacks the environment or one of these applications. */
+export async function needsCreation(environment: string, applications: string[]): Promise<boolean> {
+  if (applications.length === 0) return false;
+  const found = await readIfExists<CatalogInfo>(api`envs/${environment}`);
+  if (!found) return (await read<CatalogSettings>(api`catalog/settings`)).strict;
+  if (!found.strict) return false;
+  const reads = [...new Set(applications)].map((name) => readIfExists(api`envs/${environment}/apps/${name}`));
+  return (await Promise.all(reads)).some((application) => !application);
+}
 
 /**
  * Adds applications and their environment to the catalog, unless they exist. This needs the admin permission. For other

@@ -218,10 +218,12 @@ export interface components {
             reviewers?: string[];
             /** @description Oldest first; absent if there are none. */
             comments?: components["schemas"]["ChangeComment"][];
-            /** @description The files whose edits overlap with a later release, as environment/application/overlay/file. */
+            /** @description The files whose edits overlap with a later write, as environment/application/overlay/file. */
             conflicts?: string[];
             /** @description True if the caller wrote its commits or promoted values, and so may not approve it. */
             callerIsCoauthor?: boolean;
+            /** @description Present if the change is open, and sets a canary rule that exists. */
+            canaryDiff?: components["schemas"]["ChangeDetailsCanaryDiff"];
             id: string;
             state: string;
             author: string;
@@ -239,6 +241,16 @@ export interface components {
             undoneBy?: string;
             /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
             failure?: string;
+        };
+        ChangeDetailsCanaryDiff: {
+            keys: components["schemas"]["DiffResponseKey"][];
+            /** @description The changed lines, if no key changes. */
+            lines: components["schemas"]["DiffResponseLine"][];
+            /**
+             * Format: int32
+             * @description The number of further keys or lines.
+             */
+            omitted: number;
         };
         ChangeInfo: {
             id: string;
@@ -929,6 +941,14 @@ export interface components {
             revision: number;
             /** @description The file of each application that changed last. */
             newest: components["schemas"]["FileNamePageEntry"][];
+            /** @description The files that have canary rules. */
+            canaries: components["schemas"]["EnvironmentSummaryCanary"][];
+        };
+        EnvironmentSummaryCanary: {
+            application: string;
+            cluster: string;
+            file: string;
+            rules: string[];
         };
         ErasureSummary: {
             name: string;
@@ -3076,6 +3096,8 @@ export interface components {
             warning: boolean;
             /** Format: int32 */
             instances: number;
+            /** @description True if the detail is a warning of the instances. */
+            detailWarns?: boolean;
         };
         WithdrawnChanges: {
             withdrawn: string[];
@@ -3116,6 +3138,7 @@ export type CatalogRequest = components['schemas']['CatalogRequest'];
 export type CatalogSettings = components['schemas']['CatalogSettings'];
 export type ChangeComment = components['schemas']['ChangeComment'];
 export type ChangeDetails = components['schemas']['ChangeDetails'];
+export type ChangeDetailsCanaryDiff = components['schemas']['ChangeDetailsCanaryDiff'];
 export type ChangeInfo = components['schemas']['ChangeInfo'];
 export type ChangeInfoEdit = components['schemas']['ChangeInfoEdit'];
 export type ChangeList = components['schemas']['ChangeList'];
@@ -3188,6 +3211,7 @@ export type EnvironmentSettingsResponse = components['schemas']['EnvironmentSett
 export type EnvironmentSettingsResponseFreeze = components['schemas']['EnvironmentSettingsResponseFreeze'];
 export type EnvironmentSettingsResponseTuning = components['schemas']['EnvironmentSettingsResponseTuning'];
 export type EnvironmentSummary = components['schemas']['EnvironmentSummary'];
+export type EnvironmentSummaryCanary = components['schemas']['EnvironmentSummaryCanary'];
 export type ErasureSummary = components['schemas']['ErasureSummary'];
 export type ExposedReleases = components['schemas']['ExposedReleases'];
 export type ExposedReleasesCopy = components['schemas']['ExposedReleasesCopy'];

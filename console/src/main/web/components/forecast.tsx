@@ -10,16 +10,13 @@ import { EFFECT_TONES } from "./instances";
 
 type Row = NonNullable<VoteResponse["forecast"]>[number];
 
-/** The fixed prefixes with which instances send the warnings that must not fail a released pipeline. */
-const WARNING_PREFIX = /^(not checked: |a placeholder stays unresolved, |needs a new build, |removed, but )/;
-
-const hasWarning = (row: Row) => row.warning || WARNING_PREFIX.test(row.detail);
+const hasWarning = (row: Row) => row.warning || row.detailWarns === true;
 
 /** The vote of the running instances on unpublished content, and what each changed key would do. */
 export function Forecast({ vote }: { vote: VoteResponse }) {
   const { outcome, summary, forecast = [] } = vote;
   const gaps = vote.codedWarnings?.map(({ message }) => message) ?? vote.gaps ?? [];
-  const warns = gaps.length > 0 || forecast.some(hasWarning) || summary.includes("; no response from ");
+  const warns = gaps.length > 0 || forecast.some(hasWarning);
   const tone = outcome === "rejected" ? "failed" : warns ? "warning" : outcome === "accepted" ? "done" : "idle";
   return (
     <>

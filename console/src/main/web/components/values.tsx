@@ -1,6 +1,7 @@
+import type { RollbackPlanFile } from "../api/generated";
 import type { KeyChange } from "../api/types";
 import { MASK, displayText, displayValue } from "../text/marks";
-import { Pill } from "../ui/status";
+import { Notice, Pill } from "../ui/status";
 import { Table } from "../ui/table";
 import { t } from "../i18n/words";
 
@@ -42,5 +43,33 @@ export function Values({ keys, emergencies }: { keys: KeyChange[]; emergencies?:
         ]}
       />
     </div>
+  );
+}
+
+/** A short diff from the server: the changed keys, or else the changed lines. */
+export function ChangedEntries({
+  keys,
+  lines,
+  omitted,
+  emergencies,
+}: Pick<RollbackPlanFile, "keys" | "lines" | "omitted" | "emergencies">) {
+  return (
+    <>
+      <Values keys={keys} emergencies={emergencies ?? []} />
+      {lines.length > 0 && (
+        <Table
+          dense
+          rows={lines}
+          columns={[
+            {
+              cell: ({ kind, text }) => (
+                <ValueChange {...{ [kind === "added" ? "after" : "before"]: text.trimEnd() }} />
+              ),
+            },
+          ]}
+        />
+      )}
+      {omitted > 0 && <Notice tone="active">{t.furtherEntries(omitted)}</Notice>}
+    </>
   );
 }

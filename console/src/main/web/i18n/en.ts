@@ -506,6 +506,10 @@ export const en = {
 
   // Application
   editDetails: "Owner and description",
+  cloneLacksRules: (rules: string) => `The clone does not get these rules: ${rules}. A rename would keep them.`,
+  renameApplication: "Rename application",
+  renameHelp:
+    "Stop the application's instances, then run this command. It moves the files with their approvals, kill switches, pins and channels, which a clone does not get.",
   cloneHelp:
     "New files get their settings too. History, canary rules and environment settings are not copied. Copying the value of a secret requires the “read-secret” permission.",
   cloneEnvironment: "Clone environment",
@@ -633,6 +637,8 @@ export const en = {
   rejectedComment: "Rejected this request.",
   revisesComment: (request: string) => `Revises request ${request}.`,
   unknownReviewers: (names: string) => `Check the spelling of ${names}: not among the recent authors or approvers.`,
+  outdatedCanary:
+    "The canary rule or one of its keys has changed since this request was made. Close the request and make a new one.",
   outdatedChange:
     "A newer release of the file cannot be merged with this request. Its author must withdraw it and merge the newer release.",
   changeStates: {
@@ -707,6 +713,9 @@ export const en = {
 
   editValues: "Edit values",
   updateRule: (name: string) => `Update rule ${name}`,
+  comparedWithRule: "Compared with the current values of the rule",
+  ruleKeepsValues: "The rule keeps its values.",
+  canariesDiffer: (rules: string) => `The instances of these rules can have other values: ${rules}`,
   ruleUsesDraft: "Replace the rule's content with my draft",
   canarySelects: (selected: number, all: number) =>
     `This rule selects ${selected} of ${many(all, "connected instance")}.`,

@@ -492,6 +492,9 @@ export const zh: Words = {
 
   // Application
   editDetails: "负责人和描述",
+  cloneLacksRules: (rules) => `克隆出的应用不会获得这些规则：${rules}。重命名则会保留它们。`,
+  renameApplication: "重命名应用",
+  renameHelp: "请先停止该应用的实例，再运行此命令。它会迁移文件及其审批要求、调优暂停、锁定值和通知渠道，而克隆不会。",
   cloneHelp: "新文件会连同其设置一起复制。历史、灰度规则和环境设置不会复制。复制密文需要“read-secret”权限。",
   cloneEnvironment: "克隆环境",
   importHelp: "请选择多个文件，或一个 zip 压缩包。",
@@ -608,6 +611,7 @@ export const zh: Words = {
   rejectedComment: "已驳回此申请。",
   revisesComment: (request) => `修改自申请 ${request}。`,
   unknownReviewers: (names) => `请检查 ${names} 的拼写：不在近期的申请人或审批人之中。`,
+  outdatedCanary: "提交此申请后，灰度规则或其中的键已被修改。请关闭此申请并重新提交。",
   outdatedChange: "文件的较新版本无法与此申请自动合并。作者需要撤回申请并合并较新的版本。",
   changeStates: {
     DRAFT: "草稿",
@@ -677,6 +681,9 @@ export const zh: Words = {
 
   editValues: "修改灰度配置",
   updateRule: (name) => `更新规则 ${name}`,
+  comparedWithRule: "与规则的当前值比较",
+  ruleKeepsValues: "规则的值保持不变。",
+  canariesDiffer: (rules) => `这些规则命中的实例可能使用不同的值：${rules}`,
   ruleUsesDraft: "用我的草稿替换此规则的内容",
   canarySelects: (selected, all) => `此规则命中 ${all} 个已连接实例中的 ${selected} 个。`,
   canarySelectsNone: "此规则未命中任何已连接的实例。",

@@ -12,6 +12,7 @@ import { RolloutTable } from "../components/rollouts";
 import { RollbackDialog } from "../release/rollback-dialog";
 import { exportPath } from "../transfer/archive";
 import { CloneDialog } from "../transfer/import";
+import { RenameDialog } from "../transfer/rename";
 import { RestartButton, RestartNotices } from "../components/restarts";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
@@ -60,6 +61,12 @@ export function ApplicationPage({ env, app, query }: { env: string; app: string;
           label={t.editDetails}
           blocked={checkPermission({ environment: env, application: app }, "admin")}
           onClick={describe}
+        />
+        <Button
+          icon="edit"
+          label={t.renameApplication}
+          blocked={checkPermission({ environment: env, application: app }, "admin")}
+          onClick={() => openDialog(<RenameDialog env={env} app={app} />)}
         />
         <Button
           icon="copy"

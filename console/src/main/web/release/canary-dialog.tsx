@@ -3,7 +3,7 @@ import { countApprovals, useEnvironment } from "../api/estate";
 import { fileLabel, filePath, readVersion } from "../api/files";
 import type { CanaryPreview, GrayRuleRequest } from "../api/generated";
 import { call, invalidInput } from "../api/http";
-import { useReading, type Live } from "../api/live";
+import { ONCE, useReading, type Live } from "../api/live";
 import type { CanaryRule, Coordinate } from "../api/types";
 import { ContentDiff, ReleaseDiff } from "../components/difference";
 import { discardDraft, findDraft } from "../components/drafts";
@@ -132,6 +132,7 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
           {t.ruleUsesDraft}
         </Checkbox>
       )}
+      {rule && draft && <RuleDiff file={file} release={rule.release} content={draft.content} />}
       <Card title={fileLabel(file)}>
         {draft ? (
           <ContentDiff before={draft.base} after={draft.content} />
@@ -162,6 +163,16 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
       </div>
       <Field name="note" label={t.releaseNote} maxLength={500} />
     </FormDialog>
+  );
+}
+
+/** What a draft changes for the instances of a rule. */
+function RuleDiff({ file, release, content }: { file: Coordinate; release: number; content: Content }) {
+  const current = useReading(release, (signal) => readVersion(file, release, signal), ONCE);
+  return (
+    <Card title={t.comparedWithRule}>
+      <Shown of={current}>{(before) => <ContentDiff before={before} after={content} />}</Shown>
+    </Card>
   );
 }
 

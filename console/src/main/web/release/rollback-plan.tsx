@@ -8,7 +8,7 @@ import type { WithWarnings } from "../api/preview";
 import { checkPermission } from "../api/rights";
 import { FreezeNotice } from "../components/environment";
 import { at, go } from "../components/here";
-import { ValueChange, Values } from "../components/values";
+import { ChangedEntries } from "../components/values";
 import { MASK } from "../text/marks";
 import { Card } from "../ui/card";
 import { FormDialog } from "../ui/dialog";
@@ -16,7 +16,6 @@ import { Checkbox, Field } from "../ui/fields";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
 import { Notice } from "../ui/status";
-import { Table } from "../ui/table";
 import { Warnings } from "../ui/warnings";
 import { t } from "../i18n/words";
 import { EmergencyField } from "./emergency";
@@ -123,7 +122,7 @@ function KeyWarnings({ files }: { files: RollbackPlanFile[] }) {
   );
 }
 
-function FileCard({ location, from, to, keys, lines, omitted, importers, emergencies }: RollbackPlanFile) {
+function FileCard({ location, from, to, importers, ...entries }: RollbackPlanFile) {
   const details = [
     from === 0 && to > 0 && t.restoreRelease(to),
     importers.length > 0 && t.importedByNamed(importers.join(", ")),
@@ -131,21 +130,7 @@ function FileCard({ location, from, to, keys, lines, omitted, importers, emergen
   return (
     <Card title={fileLabel(location)} extra={<small>{details.filter(Boolean).join(" · ")}</small>}>
       {from === to ? <Notice tone="active">{t.onlyRolloutEnds}</Notice> : to === 0 && <DeletionNotice />}
-      <Values keys={keys} emergencies={emergencies ?? []} />
-      {lines.length > 0 && (
-        <Table
-          dense
-          rows={lines}
-          columns={[
-            {
-              cell: ({ kind, text }) => (
-                <ValueChange {...{ [kind === "added" ? "after" : "before"]: text.trimEnd() }} />
-              ),
-            },
-          ]}
-        />
-      )}
-      {omitted > 0 && <Notice tone="active">{t.furtherEntries(omitted)}</Notice>}
+      <ChangedEntries {...entries} />
     </Card>
   );
 }

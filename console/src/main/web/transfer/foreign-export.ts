@@ -1,3 +1,5 @@
+import { quoteForShell } from "../text/shell";
+
 /** An export of another config server. */
 export interface ForeignExport {
   system: "Apollo" | "Nacos";
@@ -22,11 +24,7 @@ export function findForeignExport(paths: string[][]): ForeignExport | undefined 
 export function listImportCommands({ system, parts }: ForeignExport, env: string, file: string): string[] {
   // The CLI would take other names for an option, a file of arguments or a Git address.
   const path = /^\w[^@:]*$/.test(file) ? file : `./${file}`;
-  const command = `attune apply ${quote(env)} ${quote(path)} --from ${system.toLowerCase()}`;
-  const choices = parts.length > 1 ? parts.map((part) => ` --source-env=${quote(part)}`) : [""];
+  const command = `attune apply ${quoteForShell(env)} ${quoteForShell(path)} --from ${system.toLowerCase()}`;
+  const choices = parts.length > 1 ? parts.map((part) => ` --source-env=${quoteForShell(part)}`) : [""];
   return choices.map((choice) => `${command}${choice} --dry-run`);
-}
-
-function quote(word: string): string {
-  return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,5 +1,5 @@
 import type { CatalogRequest, DryRunRequest, DryRunResponse, ImportCheckResponse } from "../api/generated";
-import { ensureApplications } from "../api/catalog";
+import { ensureApplications, needsCreation } from "../api/catalog";
 import { fileLabel, filePath, listCurrentFiles, locate, readCurrentRelease, readVersion } from "../api/files";
 import { api, call, toProblem } from "../api/http";
 import { readAgain } from "../api/live";
@@ -10,7 +10,6 @@ import { localize } from "../i18n/server";
 import type { Archive } from "./archive";
 
 const FILES_PER_CHECK = 100;
-const UNKNOWN_NAME = /^(environment|application) \S+ does not exist/;
 
 interface ImportedDraft extends Draft {
   /** The secrets that are left empty. */
@@ -104,7 +103,8 @@ async function dryRun(env: string, drafts: ImportedDraft[]): Promise<ImportPlan>
     },
   );
   // A strict environment validates no file of an application until the release has created that application.
-  if (problems.some(({ problem }) => UNKNOWN_NAME.test(problem))) return { drafts, refused: [] };
+  const applications = problems.map(({ path }) => byPath.get(path)!.file.application);
+  if (await needsCreation(env, applications)) return { drafts, refused: [] };
   const refused = problems.map(({ path, problem }) => `${fileLabel(byPath.get(path)!.file)}: ${localize(problem)}`);
   for (const { path } of problems) byPath.delete(path);
   return { drafts: [...byPath.values()], refused };

@@ -16,6 +16,7 @@ import { t } from "../i18n/words";
 import { exportPath, readArchive, readPickedFiles, type Archive, type ArchivedFile } from "./archive";
 import { listImportCommands, type ForeignExport } from "./foreign-export";
 import { planImport, runImport } from "./import-plan";
+import { UnclonedRules } from "./rename";
 import { fileLabel } from "../api/files";
 
 /** The name under which the overlays of a file share their format. */
@@ -116,6 +117,7 @@ export function CloneDialog({ env, app }: { env: string; app?: string }) {
   };
   return (
     <FormDialog title={app ? t.clone : t.cloneEnvironment} action={t.review} onSubmit={submit}>
+      {app && <UnclonedRules env={env} app={app} />}
       <ApplicationFields initial={{ environment: app && env }} environmentOnly={!app} />
       <Checkbox name="copySecrets">{t.copySecrets}</Checkbox>
       <small>{t.cloneHelp}</small>

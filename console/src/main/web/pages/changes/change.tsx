@@ -1,4 +1,4 @@
-import type { DraftDiffResponse, GuardReadiness, VoteResponse } from "../../api/generated";
+import type { ChangeDetailsCanaryDiff, DraftDiffResponse, GuardReadiness, VoteResponse } from "../../api/generated";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../../api/estate";
 import { fileLabel, filePath, locate, readVersion } from "../../api/files";
@@ -12,11 +12,12 @@ import { at } from "../../components/here";
 import { LiveForecast } from "../../components/forecast";
 import { UnreachableNotices } from "../../components/instances";
 import { ProblemNotices } from "../../components/problems";
+import { ChangedEntries } from "../../components/values";
 import { summarizeKeys } from "../../flags/changes";
 import { PlanSummary } from "../../release/plan-summary";
 import { DeletionNotice, changesSecret } from "../../release/rollback-dialog";
 import { Button } from "../../ui/button";
-import { Card, Stat } from "../../ui/card";
+import { Card, Empty, Stat } from "../../ui/card";
 import { Checkbox } from "../../ui/fields";
 import { Page } from "../../ui/page";
 import { usePortion } from "../../ui/portion";
@@ -71,7 +72,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
       actions={change && <ChangeActions env={env} change={change} reviewed={reviewed} outdated={outdated.size > 0} />}
     >
       <Shown of={live}>
-        {({ state, message, digest, author, created, approvers, reviewers = [], due, note, edits }) => (
+        {({ state, message, digest, author, created, approvers, reviewers = [], due, note, edits, canaryDiff }) => (
           <>
             {state === "REVIEW" && reviewed !== digest && (
               <Notice tone="warning" action={<Button label={t.reviewedAgain} onClick={() => setReviewed(digest)} />}>
@@ -125,6 +126,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
               <Stat label={t.files} value={edits.length} />
             </div>
             <PlanCard env={env} change={change!} open={open} />
+            {canaryDiff && <CanaryCard diff={canaryDiff} />}
             {shownEdits.map((edit) => (
               <EditCard
                 key={fileLabel(edit)}
@@ -172,6 +174,15 @@ function PlanCard({ env, change, open }: { env: string; change: ChangeDetails; o
   );
 }
 
+/** What changes for the instances of a rule. The diff below it compares with the file, which they do not run. */
+function CanaryCard({ diff }: { diff: ChangeDetailsCanaryDiff }) {
+  return (
+    <Card title={t.comparedWithRule}>
+      {diff.keys.length + diff.lines.length > 0 ? <ChangedEntries {...diff} /> : <Empty text={t.ruleKeepsValues} />}
+    </Card>
+  );
+}
+
 interface EditCardProps {
   env: string;
   id: string;
@@ -214,7 +225,7 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
         </Checkbox>
       }
     >
-      {outdated && <Notice tone="warning">{t.outdatedChange}</Notice>}
+      {outdated && <Notice tone="warning">{edit.canary ? t.outdatedCanary : t.outdatedChange}</Notice>}
       <UnreachableNotices of={impact} />
       {!open && edit.release !== edit.base && <ReleaseEffects file={file} release={edit.release ?? 0} />}
       {edit.delete && <DeletionNotice />}

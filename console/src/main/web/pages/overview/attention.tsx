@@ -1,5 +1,5 @@
 import { countApprovals, type Estate } from "../../api/estate";
-import { describeFiles, fileLabel } from "../../api/files";
+import { describeFiles, fileLabel, locate } from "../../api/files";
 import type { CrashInfo, StartFailureInfo } from "../../api/generated";
 import { withQuery } from "../../api/http";
 import { currentUser } from "../../api/rights";
@@ -60,6 +60,7 @@ export function Attention({ estate, inventory, mayBeClear }: Props) {
       inventory.flatMap(({ reviews }) => reviews),
     ),
     ...inventory.flatMap(listRestarts),
+    ...inventory.flatMap(listCanaries),
     ...drafts,
   ];
   if (items.length === 0 && !mayBeClear) return null;
@@ -222,4 +223,15 @@ function listRestarts({ env, restarts }: Inventory): Item[] {
       to: withQuery(at.application(env, app), { tab: "instances", effect: "restart_required" }),
     };
   });
+}
+
+function listCanaries({ env, canaries }: Inventory): Item[] {
+  return canaries.map(({ rules, ...file }) => ({
+    status: { tone: "active", label: t.canaryRules },
+    env,
+    subject: fileLabel(file),
+    detail: t.canariesDiffer(rules.join(", ")),
+    action: t.open,
+    to: at.file(locate(env, file), { tab: "gray" }),
+  }));
 }

@@ -11,6 +11,7 @@ export interface Inventory {
   env: string;
   /** The file of each application that was released last. */
   newest: Map<string, EnvironmentSummary["newest"][number]>;
+  canaries: EnvironmentSummary["canaries"];
   counts: InstanceCount[];
   /** The first page of the instances that need a restart. */
   restarts: InstancePage;
@@ -21,7 +22,7 @@ export interface Inventory {
 export function useInventory(environments: string[]): Live<Inventory[]> {
   const load = async (env: string, signal: AbortSignal): Promise<Inventory> => {
     const instances = (query: Query) => read<InstancePage>(api`envs/${env}/instances`, { query, signal });
-    const [{ newest }, { counts }, restarts, { changes: reviews }] = await Promise.all([
+    const [{ newest, canaries }, { counts }, restarts, { changes: reviews }] = await Promise.all([
       read<EnvironmentSummary>(api`envs/${env}/summary`, { signal }),
       instances({ limit: 1 }),
       instances({ effect: "restart_required", limit: RESTARTS_MAX }),
@@ -33,6 +34,7 @@ export function useInventory(environments: string[]): Live<Inventory[]> {
     return {
       env,
       newest: new Map(newest.map((file) => [file.application, file])),
+      canaries,
       counts,
       restarts,
       reviews,

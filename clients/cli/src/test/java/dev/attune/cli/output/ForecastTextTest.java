@@ -19,7 +19,7 @@ final class ForecastTextTest {
                         KeyStatus.CONDITION_FIXED + "Audit",
                         KeyStatus.NOT_VALIDATED,
                         ChangeForecast.REMOVED_BUT_READ)
-                .map(detail -> new VoteResponse.Key("shop", "size", "live", detail, false, 1))
+                .map(detail -> new VoteResponse.Key("shop", "size", "live", detail, false, 1, null))
                 .toList();
 
         assertThat(ForecastText.listWarnings(new VoteResponse(VoteResponse.ACCEPTED, "", keys, List.of(), null)))

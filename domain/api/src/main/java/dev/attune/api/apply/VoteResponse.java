@@ -37,7 +37,9 @@ public record VoteResponse(
      *
      * @param detail the component, the overriding source or the cause of the warning; empty for none. It contains no secret
      * @param warning whether the key is set but not read, removed although it is read, or not checked
+     * @param detailWarns true if the detail is a warning of the instances; otherwise null. Unlike {@code warning}, released CLIs do not fail on it
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Key(
             String application,
             String key,
@@ -45,7 +47,8 @@ public record VoteResponse(
                     String effect,
             String detail,
             boolean warning,
-            int instances) {}
+            int instances,
+            @JsonPropertyDescription("True if the detail is a warning of the instances.") @Nullable Boolean detailWarns) {}
 
     /** Creates a response without a forecast. */
     public VoteResponse(String outcome, String summary) {

@@ -3,6 +3,7 @@ package dev.attune.api.changes;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.attune.api.files.DiffResponse;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,14 @@ public record ChangeDetails(
         @JsonPropertyDescription("The users whose review the author requested.") @Nullable List<String> reviewers,
         @JsonPropertyDescription("Oldest first; absent if there are none.") @Nullable List<ChangeComment> comments,
         @JsonPropertyDescription(
-                        "The files whose edits overlap with a later release, as environment/application/overlay/file.")
+                        "The files whose edits overlap with a later write, as environment/application/overlay/file.")
                 @Nullable List<String> conflicts,
         @JsonPropertyDescription("True if the caller wrote its commits or promoted values, and so may not approve it.")
-                @Nullable Boolean callerIsCoauthor) {}
+                @Nullable Boolean callerIsCoauthor,
+        @JsonPropertyDescription("Present if the change is open, and sets a canary rule that exists.") @Nullable CanaryDiff canaryDiff) {
+    /** How a change differs from the current values of its canary rule. Secrets are masked. */
+    public record CanaryDiff(
+            List<DiffResponse.Key> keys,
+            @JsonPropertyDescription("The changed lines, if no key changes.") List<DiffResponse.Line> lines,
+            @JsonPropertyDescription("The number of further keys or lines.") int omitted) {}
+}

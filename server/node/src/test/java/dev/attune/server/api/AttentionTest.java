@@ -84,6 +84,22 @@ final class AttentionTest extends SharedNodeFixture {
         assertThat(callEnvs("GET", "prod/summary", "").findValuesAsText("file")).containsExactly("c.yaml", "a.yaml");
     }
 
+    @Test
+    void summary_listsTheCanaryRules_ofReadableFiles() throws Exception {
+        callEnvs("PUT", "prod" + FILES + "b.yaml", "v: 1\n");
+        callEnvs("PUT", "prod" + FILES + "b.yaml/gray/east", "{\"text\": \"v: 2\", \"percent\": 10}");
+        callEnvs("PUT", "prod" + FILES + "a.yaml", "v: 1\n");
+        assertThat(callEnvs("GET", "prod/summary", "").path("canaries").toString())
+                .contains("b.yaml", "east");
+        assertThat(node.call("GET", "/api/v1/envs/prod/summary", scoped("prod", "a.yaml"), "")
+                        .body())
+                .contains("a.yaml")
+                .doesNotContain("b.yaml");
+
+        node.call("DELETE", "/api/v1/envs/prod" + FILES + "b.yaml/gray/east", node.administrator(), "");
+        assertThat(callEnvs("GET", "prod/summary", "").get("canaries")).isEmpty();
+    }
+
     private String scoped(String environment, String file) throws Exception {
         String body = "{\"name\": \"one\", \"role\": \"scoped\", \"grants\": [{\"environment\": \"" + environment
                 + "\", \"application\": \"*\", \"file\": \"" + file + "\", \"verbs\": [\"read\"]}]}";

@@ -10,6 +10,7 @@ import dev.attune.api.changes.ChangeComment;
 import dev.attune.api.changes.ChangeDetails;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.ChangeRequest;
+import dev.attune.api.changes.RollbackPlan;
 import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -57,6 +58,7 @@ public final class ChangeJson {
             List<Bytes> contents,
             List<ChangeComment> comments,
             List<Coordinate> conflicts,
+            RollbackPlan.@Nullable File canaryDiff,
             @Nullable String undoneBy,
             boolean callerIsCoauthor) {
         Change change = held.change();
@@ -69,7 +71,10 @@ public final class ChangeJson {
                 plan.reviewers(),
                 emptyToNull(comments),
                 emptyToNull(conflicts.stream().map(Coordinate::toString).toList()),
-                callerIsCoauthor ? true : null);
+                callerIsCoauthor ? true : null,
+                canaryDiff == null
+                        ? null
+                        : new ChangeDetails.CanaryDiff(canaryDiff.keys(), canaryDiff.lines(), canaryDiff.omitted()));
     }
 
     /** Returns the rollout, the time and the reviewers of a request. Fails with {@code INVALID_ARGUMENT}. */

@@ -1,5 +1,6 @@
 package dev.attune.services.changes;
 
+import dev.attune.api.changes.RollbackPlan;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.Change;
@@ -23,6 +24,7 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
 import dev.attune.services.keyspace.ReadLevel;
@@ -120,14 +122,18 @@ final class ChangeReleases {
     /** Returns whether an open change cannot be merged any more. Large changes are not examined, because lists call this. */
     boolean isOutdated(String environment, Change change) {
         if (!change.state().isOpen() || change.edits().size() > EXAMINED_FILES_MAX) return false;
-        return change.edits().stream()
-                        .anyMatch(edit -> edit.base()
-                                != reads.one(FileKeys.pointer(change.file(environment, edit)), ReadLevel.STALE)
-                                        .map(pointer -> Pointer.decode(pointer).stable())
-                                        .orElse(0L))
+        return (change.editsCanary() || hasNewerRelease(environment, change))
                 && change.state() != ChangeState.RELEASING
                 && !pipeline.findConflicts(items(environment, change, stored.texts(environment, change)))
                         .isEmpty();
+    }
+
+    private boolean hasNewerRelease(String environment, Change change) {
+        return change.edits().stream()
+                .anyMatch(edit -> edit.base()
+                        != reads.one(FileKeys.pointer(change.file(environment, edit)), ReadLevel.STALE)
+                                .map(pointer -> Pointer.decode(pointer).stable())
+                                .orElse(0L));
     }
 
     /** See {@link ChangeService#findUndone}. */
@@ -158,6 +164,31 @@ final class ChangeReleases {
                 : List.of();
     }
 
+    /** Returns what an open change would alter for the instances of a canary rule; empty unless it sets a rule that exists. */
+    Optional<RollbackPlan.File> compareWithCanary(StoredChange held, List<Bytes> texts) {
+        Change change = held.change();
+        if (!change.state().isOpen() || !change.editsCanary()) return Optional.empty();
+        if (!(pipeline.rebase(items(held.environment(), change, texts)).get(0) instanceof FileEdit.PutCanary put))
+            return Optional.empty();
+        return transactions.run(view -> {
+            FileSnapshot file = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), put.file());
+            return file.pointer().stream()
+                    .flatMap(pointer -> pointer.gray().stream())
+                    .filter(rule -> rule.name().equals(put.ruleName()))
+                    .findFirst()
+                    .map(rule -> {
+                        RollbackDiff diff = new RollbackDiff();
+                        diff.add(
+                                put.file(),
+                                RollbackDiff.Side.read(file, rule.release()),
+                                new RollbackDiff.Side(rule.release(), file.format(), put.content(), Map.of()),
+                                List.of(),
+                                List.of());
+                        return diff.files().get(0);
+                    });
+        });
+    }
+
     private static List<FileEdit> items(String environment, Change change, List<Bytes> texts) {
         List<FileEdit> items = new ArrayList<>();
         for (int i = 0; i < change.edits().size(); i++)
@@ -172,7 +203,8 @@ final class ChangeReleases {
         CanaryEdit canary = edit.canary();
         if (canary != null)
             return canary.rule() == null
-                    ? new FileEdit.ReleaseCanary(file, canary.name(), false, text.text())
+                    ? new FileEdit.ReleaseCanary(
+                            file, canary.name(), false, new FileEdit.ReleaseCanary.Reviewed(edit.base(), text.text()))
                     : new FileEdit.PutCanary(file, edit.base(), canary.rule(), text.text(), null);
         return edit.delete()
                 ? new FileEdit.Delete(file, edit.base(), false)

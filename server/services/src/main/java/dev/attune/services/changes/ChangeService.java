@@ -364,6 +364,7 @@ public final class ChangeService {
                 texts,
                 all,
                 releases.findConflicts(held, texts),
+                releases.compareWithCanary(held, texts).orElse(null),
                 findUndone(environment, List.of(held.change())).get(id),
                 !held.change().author().equals(caller.name()) && isBlockedAsAuthor(caller, held));
     }

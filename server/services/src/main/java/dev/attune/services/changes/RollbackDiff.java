@@ -8,12 +8,14 @@ import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.format.Format;
 import dev.attune.config.record.Excerpts;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.References;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.diff.LineDiff;
 import dev.attune.model.text.TextFile;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.ReleaseDiff;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
@@ -39,6 +41,17 @@ final class RollbackDiff {
 
         Side(long release, Format format, Bytes content, Map<String, String> bindings) {
             this(release, format, content, bindings, List.of());
+        }
+
+        /** Returns a stored release without its references. Number 0 stands for no file. */
+        static Side read(FileSnapshot file, long number) {
+            if (number == 0) return ABSENT;
+            StoredRelease stored = file.readRelease(number);
+            return new Side(
+                    number,
+                    stored.formatOf(file.file().file()),
+                    stored.release().text(),
+                    Map.of());
         }
 
         boolean hasSameValues(Side other) {

@@ -6,7 +6,6 @@ import dev.attune.api.changes.RollbackPlan;
 import dev.attune.api.changes.UndoPlan;
 import dev.attune.config.change.Change;
 import dev.attune.config.release.ReleaseMetadata;
-import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -91,15 +90,15 @@ public final class WriteUndoer {
             List<String> visible = importers.getOrDefault(move.file(), List.of()).stream()
                     .filter(name -> caller.rights().allows(Verb.READ, environment, name, ""))
                     .toList();
-            RollbackDiff.Side earlier = readSide(file, move.before());
+            RollbackDiff.Side earlier = RollbackDiff.Side.read(file, move.before());
             if (target.rollout() > 0) {
-                diff.add(move.file(), readSide(file, move.after()), earlier, visible, List.of());
+                diff.add(move.file(), RollbackDiff.Side.read(file, move.after()), earlier, visible, List.of());
             } else {
                 FileEdit undo = FileEdit.undo(move.file(), move.before(), move.after());
                 Bytes content = resolve(view, undo, metadata);
                 diff.add(
                         move.file(),
-                        readSide(file, file.current()),
+                        RollbackDiff.Side.read(file, file.current()),
                         new RollbackDiff.Side(
                                 move.before(),
                                 earlier.format(),
@@ -111,13 +110,6 @@ public final class WriteUndoer {
             }
         }
         return diff.files();
-    }
-
-    private static RollbackDiff.Side readSide(FileSnapshot file, long number) {
-        if (number == 0) return RollbackDiff.Side.ABSENT;
-        StoredRelease stored = file.readRelease(number);
-        return new RollbackDiff.Side(
-                number, stored.formatOf(file.file().file()), stored.release().text(), Map.of());
     }
 
     private Bytes resolve(StoreView view, FileEdit edit, ReleaseMetadata metadata) {

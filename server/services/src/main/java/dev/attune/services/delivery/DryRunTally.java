@@ -1,6 +1,8 @@
 package dev.attune.services.delivery;
 
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.model.config.ChangeForecast.Entry;
 import dev.attune.model.config.ChangeForecast.Warning;
 import dev.attune.model.config.KeyStatus;
@@ -21,6 +23,9 @@ import java.util.TreeMap;
 
 /** Combines the votes and forecasts of all instances in a dry run. */
 record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> uncheckedApplications) {
+    private static final CodedWarning SILENCE =
+            WarningCode.NOT_CHECKED.with("the forecast omits the instances that did not respond");
+
     private record Row(String application, Entry entry) {}
 
     DryRunVote toVote() {
@@ -39,11 +44,17 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         List<String> parts = new ArrayList<>();
         parts.add("accepted by " + votes.countAgreed() + " of " + votes.countAll() + " instances");
         votes.describeAbstentions().ifPresent(parts::add);
-        votes.describeSilence(any -> true).ifPresent(parts::add);
+        Optional<String> silence = votes.describeSilence(any -> true);
+        silence.ifPresent(parts::add);
         // Earlier clients show only the summary.
         if (keys.stream().anyMatch(each -> each.effect().equals(VoteResponse.UNCHECKED)))
             parts.add("some keys were not checked");
-        return new DryRunVote(DryRunVote.Outcome.ACCEPTED, String.join("; ", parts), keys, listGaps());
+        return new DryRunVote(
+                DryRunVote.Outcome.ACCEPTED,
+                String.join("; ", parts),
+                keys,
+                listGaps(),
+                silence.isPresent() ? List.of(SILENCE) : List.of());
     }
 
     private List<VoteResponse.Key> listKeys() {
@@ -73,7 +84,14 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         String effect = warning == Warning.UNCHECKED
                 ? VoteResponse.UNCHECKED
                 : status.effect().label();
-        return new VoteResponse.Key(row.application, status.key(), effect, detail, warning != Warning.NONE, instances);
+        return new VoteResponse.Key(
+                row.application,
+                status.key(),
+                effect,
+                detail,
+                warning != Warning.NONE,
+                instances,
+                status.hasWarning() ? true : null);
     }
 
     private List<String> listGaps() {

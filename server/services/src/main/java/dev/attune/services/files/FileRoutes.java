@@ -13,6 +13,7 @@ import dev.attune.api.files.ReleaseInfo;
 import dev.attune.api.files.ReleaseList;
 import dev.attune.api.overview.EnvironmentSummary;
 import dev.attune.config.format.Format;
+import dev.attune.config.release.GrayRule;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -174,7 +175,15 @@ public final class FileRoutes implements Routes {
                 .flatMap(each -> Stream.ofNullable(each.newest()))
                 .map(FileRoutes::toName)
                 .toList();
-        return Reply.json(200, new EnvironmentSummary(found.revision(), newest));
+        List<EnvironmentSummary.Canary> canaries = found.applications().stream()
+                .flatMap(each -> each.canaries().stream())
+                .map(each -> new EnvironmentSummary.Canary(
+                        each.file().application(),
+                        each.file().cluster(),
+                        each.file().file(),
+                        each.pointer().gray().stream().map(GrayRule::name).toList()))
+                .toList();
+        return Reply.json(200, new EnvironmentSummary(found.revision(), newest, canaries));
     }
 
     private static FileNamePage.Entry toName(FileListing.Entry each) {

@@ -327,9 +327,8 @@ public final class FileService {
         List<ApplicationSummaries.Summary> visible = new ArrayList<>();
         for (ApplicationSummaries.Summary each : all.applications()) {
             if (!caller.rights().allows(Verb.READ, environment, each.name(), "")) continue;
-            FileListing.Entry newest = each.newest();
             visible.add(
-                    newest == null || caller.rights().allows(Verb.READ, newest.file())
+                    each.namesOnly(file -> caller.rights().allows(Verb.READ, file))
                             ? each
                             : ApplicationSummaries.Summary.of(
                                     each.name(), list(caller, environment, each.name(), ReadLevel.STALE)));

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * @param summary one sentence, which names the instance and its reason after a rejection
  * @param gaps what the forecast does not cover, and other warnings. Every released CLI fails {@code --fail-on-warning} on them, so
  *     a new kind belongs in {@link RequestWarnings}
- * @param coded the gaps whose code is not {@code not-checked}
+ * @param coded the gaps whose code is not {@code not-checked}, and the warnings that are no gaps
  */
 public record DryRunVote(
         Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<String> gaps, List<CodedWarning> coded) {

@@ -252,10 +252,9 @@ final class EditValidator {
 
     private PlannedEdit validateCanaryRelease(ResolvedEdit resolved, FileEdit.ReleaseCanary edit) {
         FileSnapshot snapshot = resolved.snapshot();
-        StoredRelease stored =
-                snapshot.readRelease(FilePlanner.rule(snapshot.file(), snapshot.present(), edit.ruleName())
-                        .release());
-        if (edit.reviewed() != null && !edit.reviewed().equals(stored.release().text()))
+        StoredRelease stored = readRule(snapshot, edit.ruleName());
+        if (edit.reviewed() != null
+                && !edit.reviewed().content().equals(stored.release().text()))
             throw new AttuneException(
                     ErrorCode.CONFLICT,
                     "The content of canary rule " + edit.ruleName() + " is not the content of this change.");
@@ -275,6 +274,17 @@ final class EditValidator {
                         harmless,
                         checked,
                         metadata));
+    }
+
+    /** Returns whether releasing a canary rule would undo a write. Fails with {@code NOT_FOUND} without the rule. */
+    boolean undoesWrite(FileSnapshot snapshot, String ruleName) {
+        StoredRelease stored = readRule(snapshot, ruleName);
+        return stored.release().parent() != snapshot.current() && !undoesNoWrite(snapshot, stored);
+    }
+
+    private static StoredRelease readRule(FileSnapshot snapshot, String ruleName) {
+        return snapshot.readRelease(
+                FilePlanner.rule(snapshot.file(), snapshot.present(), ruleName).release());
     }
 
     /** Returns whether a rule that has missed some writes nevertheless has every value that has changed since its parent. Tuning does not count. */

@@ -188,10 +188,13 @@ public sealed interface FileEdit {
     /**
      * Gives the release of a canary rule to all instances. With {@code force}, this may undo later releases.
      *
-     * @param reviewed the content that the rule must have; null for any
+     * @param reviewed what the rule must contain; null for any content
      */
-    record ReleaseCanary(Coordinate file, String ruleName, boolean force, @Nullable Bytes reviewed)
+    record ReleaseCanary(Coordinate file, String ruleName, boolean force, @Nullable Reviewed reviewed)
             implements OfCanary {
+        /** The content of a rule, and the release that was current, when a change was requested. */
+        public record Reviewed(long base, Bytes content) {}
+
         @Override
         public String auditAction() {
             return "gray.promote";

@@ -522,13 +522,18 @@ public final class WritePipeline {
                 .toList());
     }
 
-    /** Returns the files of the edits that {@link #rebase} cannot merge. */
+    /** Returns the files of the edits that {@link #rebase} cannot merge, or whose canary rule would undo a write. */
     public List<Coordinate> findConflicts(List<FileEdit> edits) {
         return transactions.run(view -> edits.stream()
-                .filter(each -> EditRebaser.rebase(FileSnapshot.read(view, settingsCache, each.file()), each)
-                        .isEmpty())
+                .filter(each -> conflicts(FileSnapshot.read(view, settingsCache, each.file()), each))
                 .map(FileEdit::file)
                 .toList());
+    }
+
+    private boolean conflicts(FileSnapshot snapshot, FileEdit edit) {
+        return EditRebaser.rebase(snapshot, edit).isEmpty()
+                || (edit instanceof FileEdit.ReleaseCanary canary
+                        && validator.undoesWrite(snapshot, canary.ruleName()));
     }
 
     /** Returns the level whose defaults writes follow. */

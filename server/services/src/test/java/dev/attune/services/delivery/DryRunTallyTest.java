@@ -2,8 +2,10 @@ package dev.attune.services.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
+import dev.attune.services.pipeline.DryRunVote;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -16,9 +18,23 @@ class DryRunTallyTest {
                 .isEqualTo("accepted by 1 of 2 instances; no response from shop-2");
     }
 
+    @Test
+    void unresponsiveInstance_isAWarning_onWhichReleasedPipelinesDoNotFail() {
+        assertThat(vote(Response.State.AGREED).coded()).isEmpty();
+        assertThat(vote(Response.State.AWAITED).coded())
+                .extracting(CodedWarning::code)
+                .containsExactly("not-checked");
+        assertThat(vote(Response.State.AWAITED).gaps())
+                .isEqualTo(vote(Response.State.AGREED).gaps());
+    }
+
     private static String summarize(Response.State second) {
+        return vote(second).summary();
+    }
+
+    private static DryRunVote vote(Response.State second) {
         FleetTally votes = FleetTally.of(List.of(
                 new Response("shop", "shop-1", Response.State.AGREED, ""), new Response("shop", "shop-2", second, "")));
-        return new DryRunTally(votes, List.of(), Set.of()).toVote().summary();
+        return new DryRunTally(votes, List.of(), Set.of()).toVote();
     }
 }

@@ -292,6 +292,59 @@ class ConsoleOperationsIT extends ConsoleFixture {
     }
 
     @Test
+    void requestForAnExistingCanary_showsItsChange_andIsReleasedAfterAnotherWrite() throws Exception {
+        Config canary = startFleet("revised", 1).get(0);
+        api("PUT", file("revised") + "/gray/trial", "{\"text\": \"pool: 20\\n\", \"percent\": 100}");
+        api("PUT", "envs/revised/settings", "{\"approvals\": 1}");
+        browser.open("");
+        browser.sees("can have other values: trial");
+        browser.turnTo(file("revised") + "?tab=gray");
+        browser.click("Edit values");
+        setPool("30");
+        browser.click("Update rule trial");
+        browser.sees("pool: 20");
+        browser.confirm("Request approval");
+        browser.sees("pool 20 30");
+
+        String change = findRequest("revised");
+        String ben = createPublisher("reviser");
+        api(ben, "GET", change, "");
+        api(ben, "POST", change + "/approve", "");
+        api("PUT", file("revised") + "/keys/log?emergency=true&message=Outage", "debug");
+        browser.open(change);
+        browser.click("Release…");
+        browser.confirm("Release to revised");
+        awaitValue(canary, "pool", "30");
+        assertThat(canary.getString("log", "")).isEqualTo("debug");
+    }
+
+    @Test
+    void clone_namesTheRulesThatItLacks_andTheRenameCommandKeepsThem(@TempDir Path home) throws Exception {
+        server.put("moved", "shop", "a.yaml", "pool: 10\n");
+        InProcessCli cli = new InProcessCli(home, server.endpoint(), server.token());
+        cli.ok("", "tune", "kill-switch", "set", "moved/shop");
+        browser.open("envs/moved/apps/shop");
+        browser.click("More actions");
+        browser.click("Clone application");
+        browser.sees("does not get these rules: kill-switch");
+        browser.click("Cancel");
+
+        browser.click("More actions");
+        browser.click("Rename application");
+        browser.fill("Name", "store");
+        browser.sees("moved/store");
+        cli.ok(
+                "",
+                browser.page()
+                        .locator("dialog pre")
+                        .innerText()
+                        .replace("attune ", "")
+                        .split(" ", -1));
+        assertThat(api("GET", "envs/moved/apps/store/rules", "").findValuesAsText("kind"))
+                .contains("kill-switch");
+    }
+
+    @Test
     void failedStart_showsOnTheOverview_andWhereARestartIsOffered() throws Exception {
         server.put("crash", "shop", "a.yaml", "pool: 10\n");
         supervise("crash", new AtomicInteger());

@@ -6,6 +6,8 @@ import dev.attune.e2e.cluster.InProcessCli;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Change requests in an environment with approvals, at the command line. */
 final class ApprovalWorkflowTest extends SharedNodeFixture {
@@ -76,6 +78,68 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
         assertThat(ok("canary list canary/a/app.yaml")).doesNotContain("east");
         ok("change rollback canary " + all);
         assertThat(ok("get canary/a/app.yaml")).contains("size: 1");
+    }
+
+    @Test
+    void canaryRequests_surviveWritesOfOtherKeys() throws Exception {
+        InProcessCli author = prepare("busy");
+        write("busy.yaml", "size: 9\nname: x\n");
+        String set = approve(author, "busy", "canary set busy/a/app.yaml east -f busy.yaml --percent 10 --submit");
+        ok("set busy/a/app.yaml name y --emergency -m outage");
+        assertThat(ok("change show busy " + set)).doesNotContain("conflict");
+        ok("change release busy " + set);
+
+        String all = approve(author, "busy", "canary release busy/a/app.yaml east --submit");
+        ok("set busy/a/app.yaml log debug --emergency -m outage");
+        assertThat(ok("change show busy " + all)).doesNotContain("conflict");
+        ok("change release busy " + all);
+        assertThat(ok("get busy/a/app.yaml")).isEqualTo("size: 9\nname: y\nlog: debug\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "value,   canary set ENV/a/app.yaml east -f value.yaml",
+        "more,    canary set ENV/a/app.yaml east -f more.yaml",
+        "fewer,   canary set ENV/a/app.yaml east -f fewer.yaml",
+        "written, set ENV/a/app.yaml size 3",
+        "dropped, canary drop ENV/a/app.yaml east"
+    })
+    void requestToReleaseACanary_isOutdated_onceItsValuesHaveChanged(String environment, String meanwhile)
+            throws Exception {
+        InProcessCli author = prepare(environment);
+        write("first.yaml", "size: 9\nname: z\n");
+        write("value.yaml", "size: 8\nname: z\n");
+        write("more.yaml", "size: 9\nname: z\nlog: debug\n");
+        write("fewer.yaml", "size: 9\nname: x\n");
+        String rule = environment + "/a/app.yaml east";
+        ok("change release " + environment + " "
+                + approve(author, environment, "canary set " + rule + " -f first.yaml --percent 10 --submit"));
+        String all = environment + " " + approve(author, environment, "canary release " + rule + " --submit");
+
+        ok("settings env " + environment + " --approvals 0");
+        ok(meanwhile.replace("ENV", environment));
+
+        assertThat(ok("change show " + all)).contains("conflict: ");
+        assertThat(ok("change list " + environment + " -o json")).containsPattern("\"outdated\" ?: ?true");
+        author.refused("", ("change release " + all).split(" ", -1));
+        assertThat(ok("get " + environment + "/a/app.yaml")).contains("name: x");
+    }
+
+    @Test
+    void requestForAnExistingCanary_showsWhatChangesForItsInstances() throws Exception {
+        InProcessCli author = prepare("edited");
+        write("before.yaml", "size: 9\nname: z\n");
+        write("after.yaml", "size: 8\nname: x\n");
+        String set = "canary set edited/a/app.yaml east --percent 10 --submit -f ";
+        String first = approve(author, "edited", set + "before.yaml");
+        assertThat(ok("change show edited " + first)).doesNotContain("current values");
+        ok("change release edited " + first);
+        String second = approve(author, "edited", set + "after.yaml");
+        ok("set edited/a/app.yaml log debug --emergency -m outage");
+
+        assertThat(ok("change show edited " + second))
+                .contains("current values of the rule", "size: 9 -> 8", "name: z -> x")
+                .doesNotContain("debug");
     }
 
     @Test

@@ -28,6 +28,7 @@ import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.PagedList;
 import dev.attune.cli.command.support.RollbackOptions;
+import dev.attune.cli.command.support.RollbackPlanText;
 import dev.attune.cli.command.support.RollbackRunner;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
@@ -288,13 +289,15 @@ public final class ChangeCommands {
                             .append('\n');
                 for (String file : orEmpty(details.conflicts()))
                     out.append("conflict: " + file + " has a newer release that cannot be merged with this change\n");
-                if (Set.of("DRAFT", "REVIEW", "APPROVED").contains(change.state())) {
+                if (details.conflicts() == null
+                        && Set.of("DRAFT", "REVIEW", "APPROVED").contains(change.state())) {
                     ApiRequest vote = ApiRequest.get(path(environment).resolve(id, "vote"));
                     out.append("instances: "
                             + ForecastText.describe(DryRunVotes.request(client, vote), context.warnings()) + "\n");
                 }
                 boolean finished = Set.of("RELEASED", "REJECTED").contains(change.state());
                 for (var each : change.edits()) out.append(difference(client, each, finished));
+                if (details.canaryDiff() != null) out.append(describeCanary(details.canaryDiff()));
                 for (var each : orEmpty(details.comments()))
                     out.append("\ncomment by " + each.author() + ", " + TimeFormatter.show(each.created()) + "\n")
                             .append(each.text()
@@ -303,6 +306,15 @@ public final class ChangeCommands {
                 return out.toString();
             });
             return 0;
+        }
+
+        private static String describeCanary(ChangeDetails.CanaryDiff diff) {
+            List<String> lines = RollbackPlanText.describeChanges(diff);
+            return lines.isEmpty()
+                    ? "the rule keeps its current values\n"
+                    : lines.stream()
+                            .map(SafeText::line)
+                            .collect(Collectors.joining("\n", "compared with the current values of the rule:\n", "\n"));
         }
 
         private String difference(ApiClient client, ChangeInfo.Edit edit, boolean finished) {

@@ -1,6 +1,7 @@
 package dev.attune.cli.command.support;
 
 import dev.attune.api.ApiValues;
+import dev.attune.api.changes.ChangeDetails;
 import dev.attune.api.changes.RollbackPlan;
 import dev.attune.api.changes.UndoPlan;
 import dev.attune.api.files.DiffResponse;
@@ -11,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the plans of an undo and of a rollback to a time. */
-final class RollbackPlanText {
+public final class RollbackPlanText {
     private RollbackPlanText() {}
 
     static String format(UndoPlan plan) {
@@ -38,15 +39,25 @@ final class RollbackPlanText {
         return String.join("\n", lines);
     }
 
+    /** Returns an indented line for each key or line that a change alters in a canary rule. */
+    public static List<String> describeChanges(ChangeDetails.CanaryDiff diff) {
+        return describeChanges(diff.keys(), diff.lines(), diff.omitted(), List.of());
+    }
+
     private static List<String> describeChanges(RollbackPlan.File file) {
+        return describeChanges(file.keys(), file.lines(), file.omitted(), ApiValues.orEmpty(file.emergencies()));
+    }
+
+    private static List<String> describeChanges(
+            List<DiffResponse.Key> keys, List<DiffResponse.Line> changedLines, int omitted, List<String> undone) {
         List<String> lines = new ArrayList<>();
-        List<String> emergencies = new ArrayList<>(ApiValues.orEmpty(file.emergencies()));
-        for (DiffResponse.Key key : file.keys())
+        List<String> emergencies = new ArrayList<>(undone);
+        for (DiffResponse.Key key : keys)
             lines.add("  " + key.key() + ": " + show(key.before()) + " -> " + show(key.after())
                     + (emergencies.remove(key.key()) ? "  (undoes an emergency release)" : ""));
-        for (DiffResponse.Line line : file.lines())
+        for (DiffResponse.Line line : changedLines)
             lines.add((line.after() == null ? "  - " : "  + ") + line.text().stripTrailing());
-        if (file.omitted() > 0) lines.add("  and " + file.omitted() + " more");
+        if (omitted > 0) lines.add("  and " + omitted + " more");
         if (!emergencies.isEmpty())
             lines.add("  (undoes an emergency release of " + String.join(", ", emergencies) + ")");
         return lines;

@@ -638,7 +638,7 @@ export const en = {
   revisesComment: (request: string) => `Revises request ${request}.`,
   unknownReviewers: (names: string) => `Check the spelling of ${names}: not among the recent authors or approvers.`,
   outdatedCanary:
-    "The canary rule or one of its keys has changed since this request was made. Close the request and make a new one.",
+    "The canary rule or one of its keys has changed since this request was made. Withdraw or reject the request, and make a new one.",
   outdatedChange:
     "A newer release of the file cannot be merged with this request. Its author must withdraw it and merge the newer release.",
   changeStates: {

@@ -611,7 +611,7 @@ export const zh: Words = {
   rejectedComment: "已驳回此申请。",
   revisesComment: (request) => `修改自申请 ${request}。`,
   unknownReviewers: (names) => `请检查 ${names} 的拼写：不在近期的申请人或审批人之中。`,
-  outdatedCanary: "提交此申请后，灰度规则或其中的键已被修改。请关闭此申请并重新提交。",
+  outdatedCanary: "提交此申请后，灰度规则或其中的键已被修改。请撤回或驳回此申请，然后重新提交。",
   outdatedChange: "文件的较新版本无法与此申请自动合并。作者需要撤回申请并合并较新的版本。",
   changeStates: {
     DRAFT: "草稿",

@@ -36,7 +36,8 @@ async function requestApproval(
   message: string,
 ): Promise<void> {
   const edit = { ...toFileEdit(file, stable, content), canary };
-  go(at.change(file.environment, await submitChange(file.environment, [edit], message)));
+  const title = canary.rule ? t.updateRule(canary.name) : `${t.releaseCanary} · ${canary.name}`;
+  go(at.change(file.environment, await submitChange(file.environment, [edit], message || title)));
 }
 
 /** A lower share is a rollback, which needs no approval. */

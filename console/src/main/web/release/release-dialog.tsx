@@ -194,7 +194,7 @@ export function ReleaseDialog({
         class="first"
         required={emergency}
         label={t.releaseNote}
-        initial={note || revised?.message}
+        initial={note || revised?.message.split("\n", 1)[0]}
         placeholder={emergency ? undefined : defaultNote}
         maxLength={500}
       />

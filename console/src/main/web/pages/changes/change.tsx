@@ -195,7 +195,7 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
   const file = locate(env, edit);
   const base = useReading(edit.base, (signal) => readVersion(file, edit.base, signal), ONCE);
   const impact = useLive<Pick<InstancePage, "count" | "unreachable">>(
-    open ? `${filePath(file)}/blast` : undefined,
+    open && !edit.canary ? `${filePath(file)}/blast` : undefined,
     { cluster: edit.cluster },
     15,
   ).value;

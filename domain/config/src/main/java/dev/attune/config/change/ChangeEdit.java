@@ -65,6 +65,11 @@ public record ChangeEdit(
         return canary != null && canary.rule() != null;
     }
 
+    /** Returns this edit with another effect on its canary rule. */
+    public ChangeEdit withCanary(CanaryEdit next) {
+        return new ChangeEdit(application, cluster, file, delete, base, settings, next, rollback, reversal, declares);
+    }
+
     public ChangeEdit declaring(List<String> keys) {
         return new ChangeEdit(application, cluster, file, delete, base, settings, canary, rollback, reversal, keys);
     }

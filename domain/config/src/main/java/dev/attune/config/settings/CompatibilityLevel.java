@@ -154,6 +154,8 @@ public record CompatibilityLevel(int number) {
         RULES_FOLLOW_RENAME(
                 6,
                 "A rename takes approvals, freezes, kill switches, pins and pauses along, and the stricter rule wins."),
+        CANARY_REQUESTS_CONFLICT(
+                6, "A request that sets a canary rule is refused if somebody has changed or dropped that rule since."),
         ;
 
         private final int since;

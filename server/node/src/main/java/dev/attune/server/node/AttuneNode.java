@@ -359,8 +359,7 @@ public final class AttuneNode implements AutoCloseable {
                         new UnmatchedRules(
                                 new KeyspaceClient(core.keyspace()),
                                 files.pipeline().rules()));
-        problems.shared().add("rollouts", rollouts.createProblemSource());
-        problems.shared().add("guards", rollouts.createGuardProblemSource());
+        problems.addRollouts(rollouts);
         problems.mount(table, leader);
         tuning.start(table, leader::every);
         leader.every(1, "abandoned-writes", votes::adoptAbandonedWrites);

@@ -16,6 +16,7 @@ import dev.attune.services.problems.ProblemRecorder;
 import dev.attune.services.problems.ProblemRoutes;
 import dev.attune.services.problems.ProblemService;
 import dev.attune.services.problems.ProblemSources;
+import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.transport.PeerTransport;
 import dev.attune.workflows.apply.FailingSources;
 import java.time.Clock;
@@ -45,7 +46,6 @@ final class ProblemWiring {
         local.add("tokens", tokens);
         local.add("handshakes", upgrades);
         local.add("restarts", new OverdueRestarts(instances));
-        local.add("instances", new LaggingInstances(instances));
         shared.add("channels", new FailingChannels(store));
         shared.add("schedules", new HeldSchedules(store));
         MemberProblems members = new MemberProblems(core, transport, local, clock);
@@ -65,6 +65,13 @@ final class ProblemWiring {
     /** Returns the sources that read this node's memory. The other nodes query them. */
     ProblemSources local() {
         return local;
+    }
+
+    /** Adds the sources that read the unfinished rollouts. */
+    void addRollouts(RolloutParts rollouts) {
+        shared.add("rollouts", rollouts.createProblemSource());
+        shared.add("guards", rollouts.createGuardProblemSource());
+        local.add("instances", new LaggingInstances(instances, rollouts::readTargets));
     }
 
     ProblemMonitor monitor() {

@@ -161,7 +161,7 @@ public final class ChangeJson {
 
     private static CanaryEdit readCanary(ChangeRequest.Canary body) {
         String name = orEmpty(body.name());
-        return new CanaryEdit(name, body.rule() == null ? null : CanaryRoutes.readRule(name, body.rule()));
+        return new CanaryEdit(name, body.rule() == null ? null : CanaryRoutes.readRule(name, body.rule()), null);
     }
 
     private static List<String> describeSettings(ChangeEdit edit) {

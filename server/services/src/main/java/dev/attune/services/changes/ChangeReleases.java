@@ -14,6 +14,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -88,6 +89,29 @@ final class ChangeReleases {
         List<FileEdit> edits =
                 texts.stream().map(each -> toItem(environment, change, each)).toList();
         return pipeline.checkDraft(new Batch(edits, draft(change, "check"), Clearance.FULL));
+    }
+
+    /** Returns the edits with the canary rules that they would replace now, so that a later change of such a rule is a conflict. */
+    List<ChangeService.Text> addReplacedRules(String environment, List<ChangeService.Text> texts) {
+        if (!reads.compatibilityLevel().enables(Behavior.CANARY_REQUESTS_CONFLICT)) return texts;
+        return texts.stream().map(each -> addReplacedRule(environment, each)).toList();
+    }
+
+    private ChangeService.Text addReplacedRule(String environment, ChangeService.Text text) {
+        ChangeEdit edit = text.edit();
+        CanaryEdit canary = edit.canary();
+        if (canary == null || canary.rule() == null) return text;
+        Coordinate file = new Coordinate(environment, edit.application(), edit.cluster(), edit.file());
+        CanaryEdit.Replaced replaced = transactions.read(ReadLevel.LINEARIZABLE, view -> {
+            FileSnapshot stored = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file);
+            return new CanaryEdit.Replaced(
+                    stored.current(), stored.findCanaryRule(canary.name()).orElse(null));
+        });
+        return new ChangeService.Text(
+                edit.withCanary(new CanaryEdit(canary.name(), canary.rule(), replaced)),
+                text.text(),
+                text.suppliedSecrets(),
+                text.plaintext());
     }
 
     /** Returns the message of a change with the tuned values that it declares, which no diff shows its reviewers. */
@@ -172,20 +196,16 @@ final class ChangeReleases {
             return Optional.empty();
         return transactions.run(view -> {
             FileSnapshot file = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), put.file());
-            return file.pointer().stream()
-                    .flatMap(pointer -> pointer.gray().stream())
-                    .filter(rule -> rule.name().equals(put.ruleName()))
-                    .findFirst()
-                    .map(rule -> {
-                        RollbackDiff diff = new RollbackDiff();
-                        diff.add(
-                                put.file(),
-                                RollbackDiff.Side.read(file, rule.release()),
-                                new RollbackDiff.Side(rule.release(), file.format(), put.content(), Map.of()),
-                                List.of(),
-                                List.of());
-                        return diff.files().get(0);
-                    });
+            return file.findCanaryRule(put.ruleName()).map(rule -> {
+                RollbackDiff diff = new RollbackDiff();
+                diff.add(
+                        put.file(),
+                        RollbackDiff.Side.read(file, rule.release()),
+                        new RollbackDiff.Side(rule.release(), file.format(), put.content(), Map.of()),
+                        List.of(),
+                        List.of());
+                return diff.files().get(0);
+            });
         });
     }
 
@@ -205,7 +225,7 @@ final class ChangeReleases {
             return canary.rule() == null
                     ? new FileEdit.ReleaseCanary(
                             file, canary.name(), false, new FileEdit.ReleaseCanary.Reviewed(edit.base(), text.text()))
-                    : new FileEdit.PutCanary(file, edit.base(), canary.rule(), text.text(), null);
+                    : new FileEdit.PutCanary(file, edit.base(), canary.rule(), text.text(), null, canary.replaced());
         return edit.delete()
                 ? new FileEdit.Delete(file, edit.base(), false)
                 : new FileEdit.PutEncrypted(

@@ -151,7 +151,7 @@ public final class ChangeService {
                 : readAuthorized(caller, Verb.READ, environment, revises)
                         .change()
                         .listSourceAuthors();
-        List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
+        List<Text> texts = prepareRequested(caller, environment, given);
         return storeDraft(
                 caller,
                 environment,
@@ -164,6 +164,11 @@ public final class ChangeService {
                         .withCoauthors(coauthors),
                 texts,
                 plan);
+    }
+
+    private List<Text> prepareRequested(Principal caller, String environment, List<Text> given) {
+        return releases.addReplacedRules(
+                environment, new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given));
     }
 
     private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
@@ -230,7 +235,7 @@ public final class ChangeService {
 
     /** Replaces the edits and the release plan of a draft. Only its author may. */
     Change edit(Principal caller, String environment, String id, String message, List<Text> given, ReleasePlan plan) {
-        List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
+        List<Text> texts = prepareRequested(caller, environment, given);
         return replaceDraft(
                 caller,
                 readAuthorized(caller, Verb.EDIT, environment, id),

@@ -7,6 +7,7 @@ import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FileLayers;
 import dev.attune.config.release.FilePlanner;
+import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -98,6 +99,14 @@ public record FileSnapshot(
     /** Returns the number of the current release; 0 if the file does not exist. */
     public long current() {
         return pointer.map(Pointer::stable).orElse(0L);
+    }
+
+    /** Returns the canary rule with this name, if the file has one. */
+    public Optional<GrayRule> findCanaryRule(String name) {
+        return pointer.stream()
+                .flatMap(each -> each.gray().stream())
+                .filter(rule -> rule.name().equals(name))
+                .findFirst();
     }
 
     /** Returns the pointer, or fails with {@code NOT_FOUND} if the file does not exist. */

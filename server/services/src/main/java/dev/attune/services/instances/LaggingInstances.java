@@ -11,29 +11,39 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Finds this node's instances that stay connected but do not report on a release, as a frozen process does. Not thread-safe. */
 public final class LaggingInstances implements ProblemSource {
     private static final long LAG_MILLIS = 30_000;
 
     private final Instances instances;
+    private final Supplier<Predicate<InstanceRecord.Spec>> rolloutTargets;
     private final FirstSeen<Lag> waiting = new FirstSeen<>();
 
     /** It has the reported release, so that an instance that keeps up with frequent writes starts over with each report. */
     private record Lag(InstanceRecord.Spec instance, long connectedMillis, String file, long reported) {}
 
-    public LaggingInstances(Instances instances) {
+    /** @param rolloutTargets finds the instances of unfinished rollouts. They may be waiting for their turn, and their rollout shows their state */
+    public LaggingInstances(Instances instances, Supplier<Predicate<InstanceRecord.Spec>> rolloutTargets) {
         this.instances = instances;
+        this.rolloutTargets = rolloutTargets;
     }
 
     @Override
     public List<OpenProblem> find(long nowMillis) {
+        List<Lag> lags = new ArrayList<>();
+        instances.listRecords().forEach(each -> lags.addAll(listLags(each)));
+        if (!lags.isEmpty()) {
+            Predicate<InstanceRecord.Spec> inRollout = rolloutTargets.get();
+            lags.removeIf(each -> inRollout.test(each.instance));
+        }
+
         Map<InstanceScope, Lag> examples = new LinkedHashMap<>();
-        for (InstanceRecord instance : instances.listRecords())
-            for (Lag each : listLags(instance))
-                if (nowMillis - waiting.note(each, nowMillis) >= LAG_MILLIS)
-                    examples.putIfAbsent(
-                            new InstanceScope(each.instance.environment(), each.instance.application()), each);
+        for (Lag each : lags)
+            if (nowMillis - waiting.note(each, nowMillis) >= LAG_MILLIS)
+                examples.putIfAbsent(new InstanceScope(each.instance.environment(), each.instance.application()), each);
         waiting.endRound();
         return examples.values().stream().map(LaggingInstances::describe).toList();
     }

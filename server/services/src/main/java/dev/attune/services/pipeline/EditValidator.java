@@ -102,6 +102,10 @@ final class EditValidator {
                 : noteDeclaration(resolved, checked);
         List<Exposure> exposures = List.of(new Exposure(document.format(), document.bytes(), ""));
         if (resolved.edit() instanceof FileEdit.PutCanary canary) {
+            if (ReviewedCanaries.isOutdated(snapshot, canary))
+                throw new AttuneException(
+                        ErrorCode.CONFLICT,
+                        "Canary rule " + canary.ruleName() + " was modified after this change was requested.");
             CanaryRuleLimit.check(store, snapshot, canary.rule());
             KeySet keys = canariesFollow()
                     ? snapshot.readLayers(snapshot.present()).chooseKeys(canary.ruleName(), document)
@@ -253,8 +257,7 @@ final class EditValidator {
     private PlannedEdit validateCanaryRelease(ResolvedEdit resolved, FileEdit.ReleaseCanary edit) {
         FileSnapshot snapshot = resolved.snapshot();
         StoredRelease stored = readRule(snapshot, edit.ruleName());
-        if (edit.reviewed() != null
-                && !edit.reviewed().content().equals(stored.release().text()))
+        if (ReviewedCanaries.isOutdated(snapshot, edit))
             throw new AttuneException(
                     ErrorCode.CONFLICT,
                     "The content of canary rule " + edit.ruleName() + " is not the content of this change.");

@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.Format;
@@ -150,8 +151,18 @@ public sealed interface FileEdit {
         }
     }
 
-    /** Releases a content to the instances of a canary rule only. */
-    record PutCanary(Coordinate file, long base, GrayDraft rule, Bytes content, @Nullable String servedType)
+    /**
+     * Releases a content to the instances of a canary rule only.
+     *
+     * @param replaced what the rule must still be; null for anything
+     */
+    record PutCanary(
+            Coordinate file,
+            long base,
+            GrayDraft rule,
+            Bytes content,
+            @Nullable String servedType,
+            CanaryEdit.@Nullable Replaced replaced)
             implements OfCanary {
         @Override
         public String ruleName() {

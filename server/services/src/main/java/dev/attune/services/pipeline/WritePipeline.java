@@ -522,7 +522,7 @@ public final class WritePipeline {
                 .toList());
     }
 
-    /** Returns the files of the edits that {@link #rebase} cannot merge, or whose canary rule would undo a write. */
+    /** Returns the files of the edits that {@link #rebase} cannot merge, and of those whose canary rule is outdated. */
     public List<Coordinate> findConflicts(List<FileEdit> edits) {
         return transactions.run(view -> edits.stream()
                 .filter(each -> conflicts(FileSnapshot.read(view, settingsCache, each.file()), each))
@@ -532,6 +532,7 @@ public final class WritePipeline {
 
     private boolean conflicts(FileSnapshot snapshot, FileEdit edit) {
         return EditRebaser.rebase(snapshot, edit).isEmpty()
+                || ReviewedCanaries.isOutdated(snapshot, edit)
                 || (edit instanceof FileEdit.ReleaseCanary canary
                         && validator.undoesWrite(snapshot, canary.ruleName()));
     }

@@ -28,7 +28,7 @@ public final class CanaryService {
         pipeline.rules().checkAudience(caller, file.environment(), rule.audience());
         return write(
                 caller,
-                new FileEdit.PutCanary(file, options.baseRelease(), rule, content, options.servedType()),
+                new FileEdit.PutCanary(file, options.baseRelease(), rule, content, options.servedType(), null),
                 options);
     }
 

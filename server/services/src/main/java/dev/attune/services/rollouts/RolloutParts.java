@@ -1,6 +1,8 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.config.instance.InstanceRecord;
 import dev.attune.http.RouteTable;
+import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Wires a node's rollout components. */
 public final class RolloutParts {
@@ -80,6 +83,14 @@ public final class RolloutParts {
 
     public ProblemSource createGuardProblemSource() {
         return new HeldRollouts(reads, this::listUnfinished);
+    }
+
+    /** Returns a test of whether an instance now takes part in an unfinished rollout. Blocks. */
+    public Predicate<InstanceRecord.Spec> readTargets() {
+        List<Rollout> active = Futures.await(node.active().orTimeout(3, TimeUnit.SECONDS));
+        return instance -> active.stream()
+                .anyMatch(each -> each.record().environment().equals(instance.environment())
+                        && each.targets().containsKey(new InstanceRef(instance.application(), instance.id())));
     }
 
     private List<RolloutRecord> listUnfinished() {

@@ -20,8 +20,9 @@ import org.junit.jupiter.api.Test;
 final class LaggingInstancesTest {
     private static final long LAG_MILLIS = 30_000;
 
+    private boolean inRollout;
     private final Instances instances = new Instances("n1", Clock.systemUTC(), MemoryBudget.ofHeap());
-    private final LaggingInstances lagging = new LaggingInstances(instances);
+    private final LaggingInstances lagging = new LaggingInstances(instances, () -> any -> inRollout);
     private final InstanceRegistry.Entry instance = instances.joined(
             new Principal("app", Optional.of(Role.READER), ""),
             InstanceSpec.of("orders-2", "prod", "orders"),
@@ -69,6 +70,17 @@ final class LaggingInstancesTest {
         assertThat(findAfterLag()).isEmpty();
         offer(1);
         assertThat(findAfterLag()).isEmpty();
+    }
+
+    @Test
+    void instanceThatWaitsInARollout_isNoProblem_untilThatHasEnded() {
+        offer(1);
+        report(1, true);
+        offer(2);
+        inRollout = true;
+        assertThat(findAfterLag()).isEmpty();
+        inRollout = false;
+        assertThat(findAfterLag()).hasSize(1);
     }
 
     @Test

@@ -316,6 +316,15 @@ class ConsoleOperationsIT extends ConsoleFixture {
         browser.confirm("Release to revised");
         awaitValue(canary, "pool", "30");
         assertThat(canary.getString("log", "")).isEqualTo("debug");
+
+        browser.turnTo(file("revised") + "?tab=gray");
+        browser.click("Edit values");
+        setPool("40");
+        browser.click("Update rule trial");
+        browser.confirm("Request approval");
+        browser.sees("pool 30 40");
+        rest().send("DELETE", "/api/v1/" + file("revised") + "/gray/trial", "");
+        browser.sees("The canary rule or one of its keys has changed");
     }
 
     @Test

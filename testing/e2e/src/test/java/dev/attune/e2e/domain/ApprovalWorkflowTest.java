@@ -125,6 +125,32 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
         assertThat(ok("get " + environment + "/a/app.yaml")).contains("name: x");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "lowered,  canary set ENV/a/app.yaml east --percent 1",
+        "repaired, canary set ENV/a/app.yaml east -f repair.yaml --percent 10",
+        "stopped,  canary drop ENV/a/app.yaml east"
+    })
+    void requestToWidenACanary_doesNotUndoALaterChangeOfItsRule(String environment, String meanwhile) throws Exception {
+        InProcessCli author = prepare(environment);
+        write("harm.yaml", "size: 9\nname: x\n");
+        write("repair.yaml", "size: 2\nname: x\n");
+        String file = environment + "/a/app.yaml";
+        String set = "canary set " + file + " east --submit --percent ";
+        ok("change release " + environment + " " + approve(author, environment, set + "10 -f harm.yaml"));
+        String wider = environment + " " + approve(author, environment, set + "100");
+        ok("settings env " + environment + " --approvals 0");
+        ok("set " + file + " name y");
+        assertThat(ok("change show " + wider)).doesNotContain("conflict");
+
+        ok(meanwhile.replace("ENV", environment));
+        String rules = ok("canary list " + file);
+
+        assertThat(ok("change show " + wider)).contains("conflict: ");
+        assertThat(exits(4, "change release " + wider)).contains("east was modified");
+        assertThat(ok("canary list " + file)).isEqualTo(rules);
+    }
+
     @Test
     void requestForAnExistingCanary_showsWhatChangesForItsInstances() throws Exception {
         InProcessCli author = prepare("edited");

@@ -288,7 +288,10 @@ public final class ChangeCommands {
                                     .orElse(TimeFormatter.localizeMessage(change.note())))
                             .append('\n');
                 for (String file : orEmpty(details.conflicts()))
-                    out.append("conflict: " + file + " has a newer release that cannot be merged with this change\n");
+                    out.append("conflict: " + file
+                            + (change.edits().get(0).canary() == null
+                                    ? " has a newer release that cannot be merged with this change\n"
+                                    : " or its canary rule was modified after this change was requested\n"));
                 if (details.conflicts() == null
                         && Set.of("DRAFT", "REVIEW", "APPROVED").contains(change.state())) {
                     ApiRequest vote = ApiRequest.get(path(environment).resolve(id, "vote"));

@@ -540,6 +540,7 @@ export const en = {
   onlyAuthor: "Only the author can edit this request.",
   ownChange: "You cannot approve your own request.",
   ownValues: "You cannot approve values that you wrote.",
+  needsOtherApprover: "You wrote values in this request. Somebody who wrote none of them must approve it.",
   alreadyApproved: "You have already approved it.",
   editedSinceOpened: "This change was edited after you opened it. Review it again.",
   withdraw: "Withdraw",

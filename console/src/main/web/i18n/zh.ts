@@ -523,6 +523,7 @@ export const zh: Words = {
   onlyAuthor: "只有作者可以修改此申请。",
   ownChange: "不能审批自己的申请。",
   ownValues: "不能审批自己编写的值。",
+  needsOtherApprover: "此申请包含你编写的值。需要由未编写这些值的人审批。",
   alreadyApproved: "你已批准过。",
   editedSinceOpened: "此变更在你打开后被修改过，请重新审阅。",
   withdraw: "撤回",

@@ -79,6 +79,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
                 {t.editedSinceOpened}
               </Notice>
             )}
+            {state === "REVIEW" && change!.callerIsCoauthor && <Notice tone="active">{t.needsOtherApprover}</Notice>}
             {state === "REJECTED" ? (
               <Notice
                 tone="failed"

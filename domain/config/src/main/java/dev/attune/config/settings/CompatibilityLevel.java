@@ -8,7 +8,7 @@ import java.util.Locale;
 /**
  * The version of Attune whose defaults a cluster uses. A new cluster has the newest level. An upgraded cluster keeps its
  * level until an administrator raises it. Level 0 is the versions up to 26f2b12, level 1 is 7b562636, level 2 is 1cd661d2,
- * level 3 is 0b4cc7c4, level 4 is ecddaee0, and level 5 is f659d3f1.
+ * level 3 is 0b4cc7c4, level 4 is ecddaee0, level 5 is f659d3f1, and level 6 is 83e399b9. No level follows.
  */
 public record CompatibilityLevel(int number) {
     /** The level of this version. */

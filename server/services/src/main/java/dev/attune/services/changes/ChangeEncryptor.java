@@ -15,13 +15,13 @@ import dev.attune.services.changes.ChangeService.Text;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.pipeline.EditResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Encrypts the marked secrets of a change, one file at a time. Encryption enlarges the files, so it stops at the size limit. */
-record ChangeEncryptor(KeyspaceClient reads, WritePipeline pipeline) {
+record ChangeEncryptor(KeyspaceClient reads, EditResolver resolver) {
     List<Text> encrypt(Principal caller, String environment, List<Text> given) {
         caller.require(List.of(Verb.EDIT), environment, "", "");
         List<Coordinate> files = given.stream()
@@ -55,7 +55,7 @@ record ChangeEncryptor(KeyspaceClient reads, WritePipeline pipeline) {
                 found.map(each -> FileSettings.decode(each.value())).orElse(FileSettings.NONE);
         SettingsEdit edited = given.edit().settings();
         Format format = (edited == null ? stored : edited.after()).formatOf(file.file());
-        return given.withContent(pipeline.encryptSecrets(file, format, given.text(), given.plaintext(), level));
+        return given.withContent(resolver.encryptSecrets(file, format, given.text(), given.plaintext(), level));
     }
 
     static void requireSize(int files, long bytes) {

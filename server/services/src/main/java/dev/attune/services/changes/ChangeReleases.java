@@ -36,6 +36,8 @@ import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.DryRuns;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
@@ -64,6 +66,8 @@ final class ChangeReleases {
     private final KeyspaceClient reads;
     private final Transactions transactions;
     private final WritePipeline pipeline;
+    private final EditResolver resolver;
+    private final DryRuns dryRuns;
     private final RolloutOperations rollouts;
     private final Audit audit;
     private final Clock clock;
@@ -79,6 +83,8 @@ final class ChangeReleases {
         this.reads = reads;
         this.transactions = new Transactions(reads);
         this.pipeline = pipeline;
+        this.resolver = new EditResolver(pipeline);
+        this.dryRuns = new DryRuns(pipeline);
         this.rollouts = rollouts;
         this.audit = audit;
         this.clock = clock;
@@ -88,7 +94,7 @@ final class ChangeReleases {
     PlannedWrites check(String environment, Change change, List<ChangeService.Text> texts) {
         List<FileEdit> edits =
                 texts.stream().map(each -> toItem(environment, change, each)).toList();
-        return pipeline.checkDraft(new Batch(edits, draft(change, "check"), Clearance.FULL));
+        return dryRuns.checkDraft(new Batch(edits, draft(change, "check"), Clearance.FULL));
     }
 
     /** Returns the edits with the canary rules that they would replace now, so that a later change of such a rule is a conflict. */
@@ -132,7 +138,7 @@ final class ChangeReleases {
     }
 
     private Batch toBatch(StoredChange held, List<Bytes> texts, String who) {
-        List<FileEdit> edits = pipeline.rebase(items(held.environment(), held.change(), texts));
+        List<FileEdit> edits = resolver.rebase(items(held.environment(), held.change(), texts));
         String reason = held.emergency();
         // A canary rule cannot follow a rollout policy, so the gate must refuse it.
         Clearance clearance = held.change().editsCanary() ? Clearance.APPROVED : Clearance.FULL;
@@ -148,7 +154,7 @@ final class ChangeReleases {
         if (!change.state().isOpen() || change.edits().size() > EXAMINED_FILES_MAX) return false;
         return (change.editsCanary() || hasNewerRelease(environment, change))
                 && change.state() != ChangeState.RELEASING
-                && !pipeline.findConflicts(items(environment, change, stored.texts(environment, change)))
+                && !resolver.findConflicts(items(environment, change, stored.texts(environment, change)))
                         .isEmpty();
     }
 
@@ -184,7 +190,7 @@ final class ChangeReleases {
     /** Returns the files whose edits overlap with a later release. */
     List<Coordinate> findConflicts(StoredChange held, List<Bytes> texts) {
         return held.change().state().isOpen()
-                ? pipeline.findConflicts(items(held.environment(), held.change(), texts))
+                ? resolver.findConflicts(items(held.environment(), held.change(), texts))
                 : List.of();
     }
 
@@ -192,7 +198,7 @@ final class ChangeReleases {
     Optional<RollbackPlan.File> compareWithCanary(StoredChange held, List<Bytes> texts) {
         Change change = held.change();
         if (!change.state().isOpen() || !change.editsCanary()) return Optional.empty();
-        if (!(pipeline.rebase(items(held.environment(), change, texts)).get(0) instanceof FileEdit.PutCanary put))
+        if (!(resolver.rebase(items(held.environment(), change, texts)).get(0) instanceof FileEdit.PutCanary put))
             return Optional.empty();
         return transactions.run(view -> {
             FileSnapshot file = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), put.file());
@@ -319,8 +325,8 @@ final class ChangeReleases {
 
     /** Collects the votes of the running instances on an open change, as a dry run. */
     DryRunVote voteOnDryRun(String environment, Change change, List<Bytes> texts) {
-        List<FileEdit> edits = pipeline.rebase(items(environment, change, texts));
-        return pipeline.voteOnDryRun(new Batch(edits, draft(change, "check"), Clearance.FULL));
+        List<FileEdit> edits = resolver.rebase(items(environment, change, texts));
+        return dryRuns.vote(new Batch(edits, draft(change, "check"), Clearance.FULL));
     }
 
     /** A rollout writes the settings when it commits, which is too late to refuse them. */
@@ -353,7 +359,7 @@ final class ChangeReleases {
         requireRoomForSettings(held);
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         return new RolloutRequest.Load(
-                pipeline.rebase(items(held.environment(), held.change(), texts)),
+                resolver.rebase(items(held.environment(), held.change(), texts)),
                 held.change().id(),
                 number -> new TxnAttachments(held.unchanged(), planRolloutStart(held, who, number)));
     }

@@ -17,6 +17,7 @@ import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DeliveryStatus;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.WritePipeline;
@@ -32,12 +33,14 @@ public final class ChangeRollback {
 
     private final Transactions transactions;
     private final WritePipeline pipeline;
+    private final EditResolver resolver;
     private final Audit audit;
 
     ChangeRollback(KeyspaceClient reads, WritePipeline pipeline, Audit audit) {
 
         this.transactions = new Transactions(reads);
         this.pipeline = pipeline;
+        this.resolver = new EditResolver(pipeline);
         this.audit = audit;
     }
 
@@ -53,7 +56,7 @@ public final class ChangeRollback {
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
         List<FileEdit> items = UndoTarget.of(environment, held.change())
-                .selectRemaining(pipeline)
+                .selectRemaining(resolver)
                 .toEdits();
         Batch batch = new Batch(
                 items,
@@ -116,7 +119,7 @@ public final class ChangeRollback {
         for (int i = 0; i < batch.edits().size(); i++)
             if (batch.edits().get(i) instanceof FileEdit.RollBack back)
                 writes.add(Operation.Put.of(
-                        Change.textKey(environment, id, i), pipeline.resolveContent(view, back, batch.metadata())));
+                        Change.textKey(environment, id, i), resolver.resolveContent(view, back, batch.metadata())));
         return writes;
     }
 

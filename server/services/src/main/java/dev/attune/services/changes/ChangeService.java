@@ -32,6 +32,7 @@ import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
@@ -64,6 +65,7 @@ public final class ChangeService {
 
     private final KeyspaceClient reads;
     private final WritePipeline pipeline;
+    private final ChangeEncryptor encryptor;
     private final Audit audit;
     private final Clock clock;
     private final StoredChanges stored;
@@ -78,6 +80,7 @@ public final class ChangeService {
             KeyspaceClient reads, WritePipeline pipeline, RolloutOperations rollouts, Audit audit, Clock clock) {
         this.reads = reads;
         this.pipeline = pipeline;
+        this.encryptor = new ChangeEncryptor(reads, new EditResolver(pipeline));
         this.audit = audit;
         this.clock = clock;
         this.stored = new StoredChanges(reads, audit);
@@ -128,7 +131,7 @@ public final class ChangeService {
     public Change createWithCoauthors(
             Principal caller, String environment, ChangeRequest request, List<Text> given, List<String> coauthors) {
         String message = ApiValues.orEmpty(request.message());
-        List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
+        List<Text> texts = encryptor.encrypt(caller, environment, given);
         Change change =
                 draft(generateId(), caller, message, clock.millis(), texts).withCoauthors(coauthors);
         return storeDraft(caller, environment, change, texts, ChangeJson.readPlan(request));
@@ -167,8 +170,7 @@ public final class ChangeService {
     }
 
     private List<Text> prepareRequested(Principal caller, String environment, List<Text> given) {
-        return releases.addReplacedRules(
-                environment, new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given));
+        return releases.addReplacedRules(environment, encryptor.encrypt(caller, environment, given));
     }
 
     private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
@@ -247,7 +249,7 @@ public final class ChangeService {
     /** Creates or replaces a draft. Fails with {@code CONFLICT} if it is no longer as the caller has read it. */
     public Change saveIfUnchanged(
             Principal caller, String environment, DraftVersion read, String message, List<Text> given) {
-        List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
+        List<Text> texts = encryptor.encrypt(caller, environment, given);
         if (read.change() == null)
             return storeDraft(
                     caller,
@@ -529,7 +531,7 @@ public final class ChangeService {
 
     /** Works like {@link #voteOnDryRun}, for edits that are not stored. */
     public DryRunVote voteOnEdits(Principal caller, String environment, List<Text> given) {
-        List<Text> texts = new ChangeEncryptor(reads, pipeline).encrypt(caller, environment, given);
+        List<Text> texts = encryptor.encrypt(caller, environment, given);
         Change change = draft(generateId(), caller, "", clock.millis(), texts);
         validate(environment, change, texts);
         return releases.voteOnDryRun(

@@ -21,6 +21,7 @@ import dev.attune.services.imports.Importers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.PastReleases;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.UndoneEmergencies;
 import dev.attune.services.pipeline.WritePipeline;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 
 /** Turns a rollback to a time into ordinary edits of the files that the caller may read. It only reads, and serves one attempt. */
 final class TimeRollbackPlanner {
-    private final WritePipeline pipeline;
+    private final EditResolver resolver;
     private final StoreView view;
     private final Principal caller;
     private final RollbackScope scope;
@@ -61,12 +62,12 @@ final class TimeRollbackPlanner {
             Principal caller,
             RollbackScope scope,
             ReleaseMetadata metadata) {
-        this.pipeline = pipeline;
+        this.resolver = new EditResolver(pipeline);
         this.view = view;
         this.caller = caller;
         this.scope = scope;
         this.metadata = metadata;
-        this.secrets = new KeptSecrets(pipeline.compatibilityLevel());
+        this.secrets = new KeptSecrets(store.compatibilityLevel());
         this.emergencies = new UndoneEmergencies(store, scope.environment(), view.level());
         this.graph = new ImportGraph(view, scope.environment());
         this.history = new PastReleases(store, pipeline.rolloutIndex(), view, scope.timeMillis());
@@ -176,7 +177,7 @@ final class TimeRollbackPlanner {
     }
 
     private boolean stopsRollout(FileSnapshot snapshot, RollbackIntent intent) {
-        return pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.ROLLBACKS_STOP_ROLLOUTS)
+        return view.store().compatibilityLevel().enables(CompatibilityLevel.Behavior.ROLLBACKS_STOP_ROLLOUTS)
                 && !LaterRollouts.find(snapshot, snapshot.current(), intent).isEmpty();
     }
 
@@ -203,9 +204,9 @@ final class TimeRollbackPlanner {
         return new RollbackDiff.Side(
                 back.release(),
                 target.formatOf(back.file().file()),
-                pipeline.resolveContent(view, back, metadata),
+                resolver.resolveContent(view, back, metadata),
                 target.bindings(),
-                pipeline.listRedeclared(snapshot, back, metadata));
+                resolver.listRedeclared(snapshot, back, metadata));
     }
 
     private void keep(Coordinate file, String reason, List<String> names) {

@@ -16,6 +16,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
@@ -31,6 +32,7 @@ public final class TimeRollbackService {
     private final KeyspaceClient store;
     private final Transactions transactions;
     private final WritePipeline pipeline;
+    private final BatchQueries queries;
     private final ChangeService changes;
     private final ChangeRollback rollback;
     private final Audit audit;
@@ -47,6 +49,7 @@ public final class TimeRollbackService {
         this.store = store;
         this.transactions = new Transactions(store);
         this.pipeline = pipeline;
+        this.queries = new BatchQueries(pipeline);
         this.changes = changes;
         this.rollback = new ChangeRollback(store, pipeline, audit);
         this.audit = audit;
@@ -60,7 +63,7 @@ public final class TimeRollbackService {
             var planned = new TimeRollbackPlanner(store, pipeline, view, caller, scope, metadata).plan();
             List<FileEdit> permitted =
                     RollbackRules.selectPermitted(caller, planned.edits().keySet());
-            Set<Long> ended = pipeline.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
+            Set<Long> ended = queries.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
             return new RollbackPlan(
                     ApiValues.time(scope.timeMillis()),
                     planned.diff().files(),
@@ -72,7 +75,7 @@ public final class TimeRollbackService {
                             view, caller.rights(), scope.environment(), scope.application(), scope.timeMillis()),
                     List.copyOf(ended),
                     planned.diff().digest(),
-                    pipeline.findRestriction(view, new Batch(permitted, metadata, Clearance.ROLLOUT)));
+                    queries.findRestriction(view, new Batch(permitted, metadata, Clearance.ROLLOUT)));
         });
     }
 

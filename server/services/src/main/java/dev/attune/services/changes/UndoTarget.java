@@ -10,8 +10,8 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.pipeline.WritePipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -70,8 +70,8 @@ public record UndoTarget(
     }
 
     /** Returns the part of the write that is not undone yet. */
-    public UndoTarget selectRemaining(WritePipeline pipeline) {
-        return rollout > 0 ? this : new UndoTarget(name, revision, author, message, pipeline.selectRemaining(moves), 0);
+    public UndoTarget selectRemaining(EditResolver resolver) {
+        return rollout > 0 ? this : new UndoTarget(name, revision, author, message, resolver.selectRemaining(moves), 0);
     }
 
     List<FileEdit> toEdits() {

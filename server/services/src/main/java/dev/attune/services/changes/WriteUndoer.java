@@ -19,8 +19,10 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.UndoneEmergencies;
 import dev.attune.services.pipeline.WritePipeline;
@@ -34,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class WriteUndoer {
     private final KeyspaceClient store;
     private final Transactions transactions;
-    private final WritePipeline pipeline;
+    private final EditResolver resolver;
+    private final BatchQueries queries;
     private final ChangeService changes;
     private final ChangeRollback rollback;
     private final Audit audit;
@@ -49,7 +52,8 @@ public final class WriteUndoer {
     public WriteUndoer(KeyspaceClient store, WritePipeline pipeline, ChangeService changes, Audit audit) {
         this.store = store;
         this.transactions = new Transactions(store);
-        this.pipeline = pipeline;
+        this.resolver = new EditResolver(pipeline);
+        this.queries = new BatchQueries(pipeline);
         this.changes = changes;
         this.rollback = new ChangeRollback(store, pipeline, audit);
         this.audit = audit;
@@ -64,8 +68,8 @@ public final class WriteUndoer {
                 return new UndoPlan(
                         target.revision(), target.author(), target.message(), files, target.rollout(), List.of(), null);
 
-            String restriction = pipeline.findRestriction(view, new Batch(permitted, metadata, Clearance.UNDO));
-            Set<Long> ended = pipeline.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
+            String restriction = queries.findRestriction(view, new Batch(permitted, metadata, Clearance.UNDO));
+            Set<Long> ended = queries.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
             return new UndoPlan(
                     target.revision(), target.author(), target.message(), files, null, List.copyOf(ended), restriction);
         });
@@ -104,7 +108,7 @@ public final class WriteUndoer {
                                 earlier.format(),
                                 content,
                                 Map.of(),
-                                pipeline.listRedeclared(file, undo, metadata)),
+                                resolver.listRedeclared(file, undo, metadata)),
                         visible,
                         emergencies.listKeys(file, content));
             }
@@ -116,7 +120,7 @@ public final class WriteUndoer {
         try {
             Restoration.requireUnchanged(
                     FileSnapshot.read(view, new FileSnapshot.SettingsCache(), edit.file()), edit.base());
-            return pipeline.resolveContent(view, edit, metadata);
+            return resolver.resolveContent(view, edit, metadata);
         } catch (AttuneException e) {
             throw new AttuneException(e.code(), edit.file() + ": " + e.getMessage(), e);
         }

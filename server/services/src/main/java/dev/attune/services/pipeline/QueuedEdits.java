@@ -8,6 +8,7 @@ import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -63,8 +64,9 @@ public final class QueuedEdits {
     }
 
     /** Below compatibility level 6, a queued rollout replaces whole files. This warns of the values of running rollouts that it lacks. */
-    static void warnOfReplaced(Plan plan) {
-        for (Plan.PlannedEdit each : plan.files()) {
+    public static void warnOfReplaced(ReleaseGate.AdmittedPlan plan, CompatibilityLevel level) {
+        if (level.enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT)) return;
+        for (Plan.PlannedEdit each : plan.unwrap().files()) {
             FileSnapshot file = each.snapshot();
             RolloutLock lock = file.pointer().map(Pointer::hold).orElse(null);
             NextContent content = each.resolved().content();

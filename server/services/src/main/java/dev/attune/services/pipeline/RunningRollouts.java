@@ -71,7 +71,7 @@ final class RunningRollouts {
                 .collect(Collectors.toSet());
     }
 
-    /** See {@link WritePipeline#findHolder}. */
+    /** See {@link BatchQueries#findHolder}. */
     long findHolder(FileSnapshot snapshot, String key) {
         Pointer pointer = snapshot.pointer().orElse(null);
         RolloutLock lock = pointer == null ? null : pointer.hold();

@@ -19,8 +19,10 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.CheckResult;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.MissedVersion;
 import dev.attune.services.pipeline.PublishResult;
@@ -46,6 +48,8 @@ import org.jspecify.annotations.Nullable;
 public final class PublishService {
     private final KeyspaceClient store;
     private final WritePipeline pipeline;
+    private final DryRuns dryRuns;
+    private final BatchQueries queries;
     private final FileService files;
     private final Secrets secrets;
     private final Clock clock;
@@ -54,6 +58,8 @@ public final class PublishService {
             KeyspaceClient store, WritePipeline pipeline, FileService files, Secrets secrets, Clock clock) {
         this.store = store;
         this.pipeline = pipeline;
+        this.dryRuns = new DryRuns(pipeline);
+        this.queries = new BatchQueries(pipeline);
         this.files = files;
         this.secrets = secrets;
         this.clock = clock;
@@ -143,10 +149,10 @@ public final class PublishService {
                 edit, options.toMetadata(caller, edit.file(), clock), options.attached(), options.strategy());
     }
 
-    /** Returns what releasing a content would do; see {@link WritePipeline#preview}. */
+    /** Returns what releasing a content would do; see {@link DryRuns#preview}. */
     public CheckResult check(Principal caller, Coordinate file, Bytes content, long base) {
         caller.require(file, Verb.EDIT);
-        return pipeline.preview(file, content, base, WriteOptions.because("").toMetadata(caller, file, clock));
+        return dryRuns.preview(file, content, base, WriteOptions.because("").toMetadata(caller, file, clock));
     }
 
     /** Returns the warnings for a release that the caller has just made. */
@@ -169,7 +175,7 @@ public final class PublishService {
                 new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number),
                 WriteOptions.because("").toMetadata(caller, file, clock),
                 Clearance.ROLLOUT);
-        return new Transactions(store).run(view -> new FileRollbackPlan(pipeline.findRestriction(view, batch)));
+        return new Transactions(store).run(view -> new FileRollbackPlan(queries.findRestriction(view, batch)));
     }
 
     /** Returns the warnings of a rollback: the imports that it lacks (see {@link DependencyCheck}), and the secrets that it changes. */
@@ -177,7 +183,7 @@ public final class PublishService {
             Principal caller, Coordinate file, long number, boolean force, WriteOptions options) {
         caller.require(file, Verb.ROLLBACK);
         Optional<String> imports = new DependencyCheck(store, file, force).checkRollback(number);
-        Optional<String> effect = pipeline.describeRollbacks(
+        Optional<String> effect = queries.describeRollbacks(
                 List.of(new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number)),
                 options.toMetadata(caller, file, clock));
         return Stream.concat(imports.stream(), effect.stream()).toList();

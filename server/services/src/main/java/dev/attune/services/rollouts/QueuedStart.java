@@ -25,6 +25,7 @@ import java.util.Optional;
 
 /** Plans the releases of a queued rollout again when it starts, so that it keeps what the rollouts before it have set. Thread-safe; blocks. */
 final class QueuedStart {
+    private final KeyspaceClient store;
     private final Transactions transactions;
     private final WritePipeline pipeline;
 
@@ -32,13 +33,14 @@ final class QueuedStart {
     record Planned(RolloutRecord next, Transition.Part releases) {}
 
     QueuedStart(KeyspaceClient store, WritePipeline pipeline) {
+        this.store = store;
         this.transactions = new Transactions(store);
         this.pipeline = pipeline;
     }
 
     /** Returns nothing if the stored releases can be used as they are. Fails if the result is invalid, or the edits conflict. */
     Optional<Planned> plan(RolloutRecord queued, RolloutRecord next) {
-        if (!pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT))
+        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT))
             return Optional.empty();
         return transactions.run(view -> {
             FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();

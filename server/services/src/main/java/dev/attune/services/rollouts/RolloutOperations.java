@@ -47,9 +47,12 @@ import dev.attune.services.notify.delivery.RolloutWebhook;
 import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.QueuedEdits;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.pipeline.WriteRecords;
@@ -125,7 +128,8 @@ public final class RolloutOperations {
                     reads, environment, given ? request : applyPolicy(request, plan.findPolicy()));
             checkGuards(environment, load, chosen.guards());
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
-            if (request.taken() == RolloutRequest.Taken.QUEUE) pipeline.checkQueued(plan);
+            if (request.taken() == RolloutRequest.Taken.QUEUE)
+                QueuedEdits.warnOfReplaced(plan, reads.compatibilityLevel());
             RolloutRequest.Load audited = given ? auditOverride(environment, request, plan, load, who) : load;
             return new Started(commit(view, environment, plan, chosen, audited, metadata, !awaited.isEmpty()), awaited);
         });
@@ -137,8 +141,8 @@ public final class RolloutOperations {
 
     /** Returns the warnings about the rollbacks among these edits. */
     Optional<String> describeRollbacks(List<FileEdit> edits, String who) {
-        return pipeline.describeRollbacks(
-                edits, new ReleaseMetadata(who, "", clock.millis(), ReleaseMetadata.ANY_BASE));
+        return new BatchQueries(pipeline)
+                .describeRollbacks(edits, new ReleaseMetadata(who, "", clock.millis(), ReleaseMetadata.ANY_BASE));
     }
 
     /** Returns the warnings about a rollout that has started; see {@link WriteEffects}. */
@@ -147,9 +151,10 @@ public final class RolloutOperations {
     }
 
     List<FileEdit> planUndo(RolloutRecord record) {
-        return pipeline.selectRemaining(record.plan().files()).stream()
-                .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
-                .toList();
+        return new EditResolver(pipeline)
+                .selectRemaining(record.plan().files()).stream()
+                        .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
+                        .toList();
     }
 
     /** Returns the strategy of the writes that name none. */

@@ -26,6 +26,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.keyspace.TxnWriter;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WriteEffects;
@@ -52,6 +53,7 @@ final class ApplyDryRun {
 
     private final DryRunKeyspace keyspace;
     private final WritePipeline pipeline;
+    private final DryRuns dryRuns;
     private final SettingsService settings;
     private final FilePreparer preparer;
     private final Principal caller;
@@ -75,6 +77,7 @@ final class ApplyDryRun {
             SourceRef source) {
         this.keyspace = keyspace;
         this.pipeline = pipeline;
+        this.dryRuns = new DryRuns(pipeline);
         this.settings = new SettingsService(new KeyspaceClient(keyspace), audit);
         this.preparer = preparer;
 
@@ -173,7 +176,7 @@ final class ApplyDryRun {
                 .map(PreparedFile::toItem)
                 .toList();
         Batch batch = new Batch(items, metadata, Clearance.FULL);
-        WritePipeline.CheckedBatch result = pipeline.prepareValidEdits(batch);
+        DryRuns.CheckedBatch result = dryRuns.checkEdits(batch);
         PlannedWrites checked = result.writes();
         List<PreparedFile> accepted = new ArrayList<>();
         for (PreparedFile each : files) {

@@ -49,6 +49,8 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.DryRuns;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.StoppedEdits;
 import dev.attune.services.pipeline.StoppedValues;
@@ -77,7 +79,7 @@ public final class ApplyService {
     private final Keyspace keyspace;
     private final KeyspaceClient store;
     private final Function<Keyspace, WritePipeline> pipelines;
-    private final WritePipeline pipeline;
+    private final DryRuns dryRuns;
     private final DeclaredValues declared;
     private final FilePreparer.Services services;
     private final SettingsService settings;
@@ -98,10 +100,11 @@ public final class ApplyService {
         this.keyspace = keyspace;
         this.store = new KeyspaceClient(keyspace);
         this.pipelines = pipelines;
-        this.pipeline = pipelines.apply(keyspace);
+        WritePipeline pipeline = pipelines.apply(keyspace);
+        this.dryRuns = new DryRuns(pipeline);
         this.declared = declared;
         this.services = new FilePreparer.Services(
-                store, pipeline, declared, new PinnedValues(store, audit::millis), secrets, rollouts);
+                store, new EditResolver(pipeline), declared, new PinnedValues(store, audit::millis), secrets, rollouts);
         this.settings = settings;
         this.audit = audit;
         this.secretReads = new SecretReadLog(store, audit);
@@ -298,7 +301,7 @@ public final class ApplyService {
         DryRunVote vote = rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE
                 ? DryRunVote.unchecked("the environment's strategy is immediate")
                         .warnOfTunedValues(declared, writes, revision)
-                : pipeline.voteOnDryRun(source.environment(), writes, revision);
+                : dryRuns.vote(source.environment(), writes, revision);
         return vote.warn(dryRun.describeEmptySecrets()).toResponse(caller, source.environment());
     }
 

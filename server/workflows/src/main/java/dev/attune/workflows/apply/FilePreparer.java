@@ -35,10 +35,10 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.StoppedEdits;
 import dev.attune.services.pipeline.StoppedValues;
-import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
@@ -63,7 +63,7 @@ final class FilePreparer {
 
     private final KeyspaceClient reads;
     private final ReadLevel level;
-    private final WritePipeline pipeline;
+    private final EditResolver resolver;
     private final DeclaredValues tuning;
     private final PinnedValues pins;
     private final Secrets secrets;
@@ -83,7 +83,7 @@ final class FilePreparer {
     /** The services that all requests share. */
     record Services(
             KeyspaceClient reads,
-            WritePipeline pipeline,
+            EditResolver resolver,
             DeclaredValues tuning,
             PinnedValues pins,
             Secrets secrets,
@@ -92,7 +92,7 @@ final class FilePreparer {
     FilePreparer(Services services, ReadLevel level, Principal caller, SourceRef source, @Nullable String from) {
         this.reads = services.reads;
         this.level = level;
-        this.pipeline = services.pipeline;
+        this.resolver = services.resolver;
         this.tuning = services.tuning;
         this.secrets = services.secrets;
         this.rollouts = new SourceRollouts(reads, services.rollouts, source.environment(), source.changeKey(""));
@@ -273,7 +273,7 @@ final class FilePreparer {
     }
 
     private boolean storesDeclaredValues() {
-        return pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT);
+        return reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT);
     }
 
     private Bytes keepServerValues(DesiredFile desired, Stored stored, Bytes content) {
@@ -389,7 +389,7 @@ final class FilePreparer {
             EmergencyValues emergency = emergencies.get(file.file());
             if (emergency != null && next != null)
                 emergency
-                        .checkUndo(format, current, next, overrides, pipeline.compatibilityLevel())
+                        .checkUndo(format, current, next, overrides, reads.compatibilityLevel())
                         .map(WarningCode.EMERGENCY_UNDONE::with)
                         .ifPresent(warnings::add);
             return warnings;
@@ -409,7 +409,7 @@ final class FilePreparer {
                 file.base() == 0 ? null : file.current(),
                 file.state() == DriftState.DELETED ? null : content,
                 ApiValues.orEmpty(file.desired().undoEmergency()),
-                pipeline.compatibilityLevel());
+                reads.compatibilityLevel());
     }
 
     private static Bytes toText(Optional<StoredRelease> release) {
@@ -436,7 +436,7 @@ final class FilePreparer {
     }
 
     private Document encrypt(Coordinate file, Format format, Bytes given, SecretMatcher matcher) {
-        Document encrypted = pipeline.encryptSecrets(
+        Document encrypted = resolver.encryptSecrets(
                 file,
                 format,
                 format == Format.BINARY && !SecretSyntax.isOneEncryptedValue(given)
@@ -450,7 +450,7 @@ final class FilePreparer {
 
     /** The server may hold the only copy of a secret, and a source that has never had it would delete it with any change. A file without an origin is only being validated. */
     private void requireSecretsKept(DesiredFile desired, StoredRelease current, Document next) {
-        if (!pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.SECRETS_NAMED)
+        if (!reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.SECRETS_NAMED)
                 || desired.origin() == null
                 || !SecretSyntax.mayHaveEncrypted(current.release().text())) return;
         for (String key : new SecretComparison(current.parse(next.file(), NodeLimits.parsing()), next).findMissing())

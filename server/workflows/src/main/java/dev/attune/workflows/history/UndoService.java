@@ -18,6 +18,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutService;
 import java.util.List;
@@ -79,7 +80,7 @@ public final class UndoService {
     }
 
     private UndoTarget find(Principal caller, String environment, WriteSelector write) {
-        return findWhole(caller, environment, write).selectRemaining(pipeline);
+        return findWhole(caller, environment, write).selectRemaining(new EditResolver(pipeline));
     }
 
     private UndoTarget findWhole(Principal caller, String environment, WriteSelector write) {

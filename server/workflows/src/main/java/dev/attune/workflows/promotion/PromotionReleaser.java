@@ -27,6 +27,7 @@ import dev.attune.services.auth.UnknownAuthors;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
@@ -49,7 +50,7 @@ final class PromotionReleaser {
     private final KeyspaceClient store;
     private final SettingsService settings;
     private final ChangeService changes;
-    private final WritePipeline pipeline;
+    private final BatchQueries queries;
     private final Audit audit;
 
     PromotionReleaser(
@@ -61,7 +62,7 @@ final class PromotionReleaser {
         this.store = store;
         this.settings = settings;
         this.changes = changes;
-        this.pipeline = pipeline;
+        this.queries = new BatchQueries(pipeline);
         this.audit = audit;
     }
 
@@ -101,7 +102,7 @@ final class PromotionReleaser {
     }
 
     private boolean mayReleaseApproved(Principal caller, PromotionPlan plan) {
-        return pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.PROMOTION_RELEASES_APPROVED)
+        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.PROMOTION_RELEASES_APPROVED)
                 && plan.puts().stream().allMatch(put -> caller.rights().allows(Verb.RELEASE, put.file()));
     }
 
@@ -186,7 +187,7 @@ final class PromotionReleaser {
             List<String> withdrawn) {
         String environment = plan.scope().to();
         try {
-            if (strategy == null && pipeline.findPolicy(plan.toDryRun()).isEmpty())
+            if (strategy == null && queries.findPolicy(plan.toDryRun()).isEmpty())
                 return changes.release(caller, environment, id)
                         .map(released -> plan.toResponse("released", id, null, withdrawn));
             long rollout = changes.rollOut(

@@ -35,6 +35,7 @@ import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.EmergencyValues;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.StoppedEdits;
@@ -131,7 +132,7 @@ public final class PromotionService {
         EarlierRollouts earlier = new EarlierRollouts(
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.trackingKey(scope, request, "")),
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.sourceKey(scope, "")),
-                pipeline.compatibilityLevel(),
+                store.compatibilityLevel(),
                 file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
                 rollout -> compareWith(caller, scope, request, rollout));
         if (releases(request)) earlier.stopObsolete(caller);
@@ -156,7 +157,7 @@ public final class PromotionService {
 
     private List<CodedWarning> checkValues(
             StoppedEdits.Candidate write, @Nullable EmergencyValues emergency, List<String> overrides) {
-        CompatibilityLevel level = pipeline.compatibilityLevel();
+        CompatibilityLevel level = store.compatibilityLevel();
         Bytes next = Objects.requireNonNull(write.next());
         List<CodedWarning> warnings = new ArrayList<>();
         StoppedValues.read(store, write.file())
@@ -289,7 +290,7 @@ public final class PromotionService {
             PromoteRequest request,
             Function<StoppedEdits.Candidate, List<CodedWarning>> protection,
             KeySet rollingOut) {
-        CompatibilityLevel level = pipeline.compatibilityLevel();
+        CompatibilityLevel level = store.compatibilityLevel();
         return new FileComparison.Selection(
                 new KeyPatterns(orEmpty(request.keys())),
                 Boolean.TRUE.equals(request.prune()),
@@ -332,7 +333,7 @@ public final class PromotionService {
 
     /** A release can be current although its instances reject it, for example if none of them voted in time. */
     private void requireAccepted(Principal caller, FilePairReader.Side source, PromoteRequest request) {
-        if (!pipeline.compatibilityLevel().enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)
+        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)
                 || (request.rollout() != null
                         && "immediate".equals(request.rollout().strategy()))) return;
         files.findRejection(caller, source.file(), source.release()).ifPresent(reason -> {
@@ -395,7 +396,7 @@ public final class PromotionService {
                     "files: " + puts.size() + " with " + bytes + " bytes (expected: <= " + Change.FILES_MAX
                             + " with <= " + Change.BYTES_MAX + " bytes; promote one "
                             + (plan.scope().application().isEmpty() ? "application" : "file") + " at a time)");
-        if (plansStop) pipeline.checkDraft(plan.toDryRun());
+        if (plansStop) new DryRuns(pipeline).checkDraft(plan.toDryRun());
         else pipeline.prepare(plan.toDryRun());
         // Even a dry run returns the secrets encrypted for the target.
         for (FileComparison.Plan each : plan.files())

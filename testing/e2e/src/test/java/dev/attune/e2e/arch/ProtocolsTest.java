@@ -16,6 +16,9 @@ import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.LeaseTracker;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.BatchQueries;
+import dev.attune.services.pipeline.DryRuns;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.Secrets;
@@ -31,6 +34,9 @@ class ProtocolsTest {
             FilePermissions.class,
             ClusterOperations.class,
             WritePipeline.class,
+            DryRuns.class,
+            BatchQueries.class,
+            EditResolver.class,
             Transactions.class,
             Keyspace.class,
             LeaseTracker.class,

@@ -6,6 +6,7 @@ import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
@@ -32,7 +33,7 @@ public record TuningServices(
         Clock clock) {
     /** Returns the rollout that keeps an immediate change of a key out of its file; 0 for none. Blocks. */
     long findHolder(AppView view, Coordinate file, String key) {
-        return view.lockedBy(file) == 0 ? 0 : pipeline.findHolder(file, key);
+        return view.lockedBy(file) == 0 ? 0 : new BatchQueries(pipeline).findHolder(file, key);
     }
 
     /** Returns which rollout other than {@code own} a policy must wait for; empty if none. A change in stages needs the whole file. */

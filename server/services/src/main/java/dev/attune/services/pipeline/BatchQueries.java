@@ -1,0 +1,75 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.policies.PolicyRollout;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the approvals, rollouts and rollout policies that a write would meet. It waits for no other write. Thread-safe; blocks. */
+public final class BatchQueries {
+    private final BatchAdmitter admitter;
+    private final Transactions transactions;
+
+    public BatchQueries(WritePipeline pipeline) {
+        this.admitter = pipeline.admitter;
+        this.transactions = new Transactions(admitter.store);
+    }
+
+    /** Returns why a batch takes an approval or an emergency; null if it does not. */
+    public @Nullable String findRestriction(StoreView view, Batch batch) {
+        try {
+            requireAdmitted(view, batch);
+            return null;
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
+            // Fails again if an approval would not help.
+            requireAdmitted(view, new Batch(batch.edits(), batch.metadata(), Clearance.FULL));
+            return e.getMessage();
+        }
+    }
+
+    private void requireAdmitted(StoreView view, Batch batch) {
+        admitter.admit(view, batch, admitter.findLaterRollouts(view, batch, false), VersionMerger.Mode.ORDINARY);
+    }
+
+    /** Returns the rollouts that an urgent release of a batch would end. */
+    public Set<Long> findOverlappingRollouts(StoreView view, Batch batch) {
+        Set<Long> replaced = admitter.findLaterRollouts(view, batch, false);
+        while (true) {
+            ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch, replaced, VersionMerger.Mode.URGENT);
+            if (!admitter.addOverlapping(plan, replaced)) return replaced;
+        }
+    }
+
+    /** Returns the rollout policy that a valid batch must follow. */
+    public Optional<PolicyRollout> findPolicy(Batch batch) {
+        return transactions.run(view -> admitter.admit(view, batch).findPolicy());
+    }
+
+    /** Returns the rollout that keeps an ordinary write of this key out of its file; 0 for none. */
+    public long findHolder(Coordinate file, String key) {
+        return transactions.read(ReadLevel.STALE, view -> admitter.rollouts.findHolder(admitter.read(view, file), key));
+    }
+
+    /** Returns the warnings about the rollbacks among these edits. Returns none for a refusal, which the write reports. */
+    public Optional<String> describeRollbacks(List<FileEdit> edits, ReleaseMetadata metadata) {
+        List<FileEdit> rollbacks =
+                edits.stream().filter(FileEdit.RollBack.class::isInstance).toList();
+        if (rollbacks.isEmpty()) return Optional.empty();
+        try {
+            Batch batch = new Batch(rollbacks, metadata, Clearance.ROLLOUT);
+            return transactions.run(view -> admitter.admit(view, batch).describeRollback());
+        } catch (AttuneException e) {
+            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.policies.PolicyRollout;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes the steps of a write except its commit, and reports what it would do. Thread-safe; blocks. */
+public final class DryRuns {
+    private final BatchAdmitter admitter;
+    private final WritePipeline pipeline;
+    private final Transactions transactions;
+
+    public DryRuns(WritePipeline pipeline) {
+        this.admitter = pipeline.admitter;
+        this.pipeline = pipeline;
+        this.transactions = new Transactions(admitter.store);
+    }
+
+    /** Returns the writes of a draft, which are never committed. No lock refuses a draft, whose release may be later or urgent. */
+    public PlannedWrites checkDraft(Batch batch) {
+        return transactions.run(view -> {
+            ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch);
+            return plan.listLocks().isEmpty() ? plan.toWrites() : plan.toWrites(ReleaseMetadata.WAITING);
+        });
+    }
+
+    /**
+     * The result of a dry run.
+     *
+     * @param policy the rollout policy that the batch must follow; empty too if an edit is invalid
+     */
+    public record CheckedBatch(PlannedWrites writes, Optional<PolicyRollout> policy) {}
+
+    /** Returns the writes of the valid edits, and the reason of each other edit. */
+    public CheckedBatch checkEdits(Batch batch) {
+        return transactions.run(view -> {
+            ReleaseGate.AdmittedPlan plan = pipeline.awaitTurn(view, admitter.admitValidEdits(view, batch));
+            PlannedWrites writes = plan.toValidWrites(0);
+            return new CheckedBatch(writes, writes.failures().isEmpty() ? plan.findPolicy() : Optional.empty());
+        });
+    }
+
+    /** Asks the instances about a batch, and publishes nothing. */
+    public DryRunVote vote(Batch batch) {
+        return transactions.run(view -> vote(
+                batch.edits().get(0).file().environment(),
+                pipeline.admit(view, batch).toWrites().operations(),
+                view.revision()));
+    }
+
+    /** Asks the instances about writes that were planned at this revision and will not be committed. */
+    public DryRunVote vote(String environment, List<Operation> writes, long revision) {
+        return pipeline.delivery
+                .voteOnDryRun(environment, writes, revision)
+                .warnOfTunedValues(admitter.declared, writes, revision);
+    }
+
+    /**
+     * Returns what releasing a content would do. A problem of the content is part of the result.
+     *
+     * @param base the release that the content was made from; 0 for none
+     */
+    public CheckResult preview(Coordinate file, Bytes content, long base, ReleaseMetadata metadata) {
+        Batch batch = Batch.ofOne(
+                new FileEdit.Put(file, base == 0 ? ReleaseMetadata.ANY_BASE : base, content), metadata, Clearance.FULL);
+        return transactions.run(view -> {
+            ContentPreview preview = new ContentPreview(admitter.read(view, file), base);
+            try {
+                ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch);
+                return preview.describe(plan.unwrap().files().get(0), plan.findPolicy());
+            } catch (AttuneException e) {
+                return preview.describeRefusal(e);
+            }
+        });
+    }
+}

@@ -3,6 +3,7 @@ package dev.attune.e2e.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.e2e.cluster.EarlierVersions;
 import dev.attune.harness.node.CliProcess;
 import dev.attune.harness.node.ServerCluster;
@@ -79,6 +80,7 @@ final class UpgradeProgramsIT {
                     .run();
             Command current = new CliProcess(directory, environment)::run;
 
+            boolean hasNewestLevel;
             try (ClientProgram application = startApplication(lib, node)) {
                 awaitGreeting(application, "hello");
                 Map<String, String> requests = sendRequests();
@@ -95,18 +97,35 @@ final class UpgradeProgramsIT {
                 checkMetricSettings(cluster.cli());
                 put("orders", "application.properties", "greeting=again\n");
                 awaitGreeting(application, "again");
-                checkRaisedLevel(cluster.cli(), current, requests);
+                hasNewestLevel = readLevel() == CompatibilityLevel.NEWEST.number();
+                if (!hasNewestLevel) checkRaisedLevel(cluster.cli(), current, requests);
             }
 
-            administrator.call("PUT", "/api/v1/cluster/level", "{\"level\": 1}");
-            node.stop();
-            node.useRelease(lib);
-            node.start();
-            node.awaitExit(TIMEOUT);
-            assertThat(Files.readString(node.log()))
-                    .containsPattern(
-                            "data format 6, (which needs a later version|and this version reads formats up to)");
+            if (hasNewestLevel) checkDowngradeWorks(node, lib);
+            else checkDowngradeIsRefused(node, lib);
         }
+    }
+
+    private void checkDowngradeWorks(ServerProcess node, Path lib) throws Exception {
+        Map<String, String> requests = sendRequests();
+        restartAs(node, lib);
+        node.awaitReady(TIMEOUT);
+        assertThat(sendRequests()).isEqualTo(requests);
+    }
+
+    /** The level was raised, and lowering it again does not bring the earlier format back. */
+    private void checkDowngradeIsRefused(ServerProcess node, Path lib) throws Exception {
+        administrator.call("PUT", "/api/v1/cluster/level", "{\"level\": 1}");
+        restartAs(node, lib);
+        node.awaitExit(TIMEOUT);
+        assertThat(Files.readString(node.log()))
+                .containsPattern("data format 6, (which needs a later version|and this version reads formats up to)");
+    }
+
+    private static void restartAs(ServerProcess node, Path lib) throws Exception {
+        node.stop();
+        node.useRelease(lib);
+        node.start();
     }
 
     private int readLevel() throws Exception {

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @OnlyInLongRun
 final class DowngradeIT {
-    private static final int RELEASED_LEVEL = 5;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final List<AttuneClient> clients = new ArrayList<>();
@@ -43,8 +42,7 @@ final class DowngradeIT {
 
     @BeforeEach
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        ServerCluster cluster =
-                ServerCluster.prepare(1, directory).withArguments("--compatibility-level=" + RELEASED_LEVEL);
+        ServerCluster cluster = ServerCluster.prepare(1, directory);
         node = cluster.servers().get(0);
         List<Path> libraries = EarlierVersions.listLibraries();
         earlier = libraries.get(libraries.size() - 1);
@@ -113,19 +111,6 @@ final class DowngradeIT {
 
         work.finish();
         assertThat(Files.readString(node.log())).doesNotContain("level=ERROR");
-    }
-
-    @Test
-    void raisedLevel_isRefusedByTheEarlierVersion() throws Exception {
-        run("cluster level " + (RELEASED_LEVEL + 1));
-        node.stop();
-
-        node.useRelease(earlier);
-        node.start();
-
-        node.awaitExit(TIMEOUT);
-        assertThat(node.exitCode()).isNotZero();
-        assertThat(Files.readString(node.log())).contains("format " + (RELEASED_LEVEL + 1));
     }
 
     /** Stops after the first of two instances, and then merges a write of another key into the rollout. */

@@ -26,9 +26,8 @@ final class ReleasedRoutesTest {
     @Test
     void everyReleasedRoute_isStillAnswered(TestServer server) throws Exception {
         Set<String> routes = new LinkedHashSet<>();
-        for (String file :
-                List.of("routes-0c429f6.txt", "routes-0b4cc7c4.txt", "routes-ecddaee0.txt", "routes-f659d3f1.txt"))
-            routes.addAll(Recorded.lines(file));
+        for (String commit : List.of("0c429f6", "0b4cc7c4", "ecddaee0", "f659d3f1", "83e399b9"))
+            routes.addAll(Recorded.lines("routes-" + commit + ".txt"));
         List<String> missing = new ArrayList<>();
         for (String line : routes) {
             String[] parts = line.split(" ", -1);

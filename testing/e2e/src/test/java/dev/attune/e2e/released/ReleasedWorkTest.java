@@ -19,25 +19,55 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Continues the {@link UnfinishedWork} that f659d3f1 left in a data directory. */
+/** Continues the {@link UnfinishedWork} that a released version left in a data directory. */
 @Tag("full")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReleasedWorkTest {
+    @TempDir
+    private Path directory;
+
     @ParameterizedTest(name = "{0}, replays its log: {1}")
     @CsvSource({"RAFT, false", "PAXOS, true"})
-    void stoppedValuePinTunedValueAndQueue_continue(Engine engine, boolean replaysLog, @TempDir Path directory)
-            throws Exception {
-        FileTrees.unzip(ReleasedWorkTest.class, "f659d3f1-" + engine + ".zip", directory);
-        Path data = directory.resolve("data");
-        if (replaysLog) FileTrees.delete(DataDirectory.state(data));
-        String token = Files.readString(directory.resolve("token")).strip();
-
-        try (AttuneNode node = AttuneNode.start(
-                NodeOptions.single(new MemberId("n1"), data, 0, 0).withEngine(engine), cause -> {})) {
-            node.ready().get(60, TimeUnit.SECONDS);
-            new UnfinishedWork(new InProcessCli(directory, "http://127.0.0.1:" + node.apiPort(), token)).finish();
+    void stoppedValuePinTunedValueAndQueue_continue(Engine engine, boolean replaysLog) throws Exception {
+        try (AttuneNode node = start("f659d3f1", engine, replaysLog)) {
+            new UnfinishedWork(connect(node, "token")).finish();
         }
 
-        assertThat(data.resolve("identity.properties")).content().contains("format 5");
+        assertThat(directory.resolve("data/identity.properties")).content().contains("format 5");
+    }
+
+    /** In the environment {@code team}, a lead has also issued a token, and asked to replace the values of a canary rule. */
+    @ParameterizedTest(name = "{0}, replays its log: {1}")
+    @CsvSource({"RAFT, true, ac3d69a77028", "PAXOS, false, ea80f8099eff"})
+    void delegationAndCanaryRequest_continueToo(Engine engine, boolean replaysLog, String change) throws Exception {
+        try (AttuneNode node = start("83e399b9", engine, replaysLog)) {
+            InProcessCli administrator = connect(node, "token");
+            InProcessCli lead = connect(node, "lead.token");
+
+            lead.ok("", "token", "create", "orders/green", "--grant", "team/orders/*:read", "--days", "1");
+            assertThat(lead.ok("", "token", "list")).contains("orders/blue", "orders/green");
+            administrator.ok("", "change", "approve", "team", change);
+            lead.ok("", "change", "release", "team", change);
+            administrator.ok("", "environment", "settings", "team", "--approvals", "0");
+            lead.ok("", "canary", "release", "team/orders/app.properties", "trial");
+            assertThat(lead.ok("", "get", "team/orders/app.properties")).isEqualTo("size=3\n");
+            new UnfinishedWork(administrator).finish();
+        }
+
+        assertThat(directory.resolve("data/identity.properties")).content().contains("format 6");
+    }
+
+    private AttuneNode start(String commit, Engine engine, boolean replaysLog) throws Exception {
+        FileTrees.unzip(ReleasedWorkTest.class, commit + "-" + engine + ".zip", directory);
+        Path data = directory.resolve("data");
+        if (replaysLog) FileTrees.delete(DataDirectory.state(data));
+        return AttuneNode.start(
+                NodeOptions.single(new MemberId("n1"), data, 0, 0).withEngine(engine), cause -> {});
+    }
+
+    private InProcessCli connect(AttuneNode node, String tokenFile) throws Exception {
+        node.ready().get(60, TimeUnit.SECONDS);
+        String token = Files.readString(directory.resolve(tokenFile)).strip();
+        return new InProcessCli(directory, "http://127.0.0.1:" + node.apiPort(), token);
     }
 }

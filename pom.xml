@@ -115,16 +115,17 @@
     <!-- Set by the profile `coverage`. -->
     <attune.test.agent/>
 
-    <!-- What `mvn verify` runs. The profiles `full` and `rest` override these. -->
+    <!-- What `mvn verify` runs. The profiles `full`, `static` and `rest` override these. -->
     <attune.full>false</attune.full>
     <!-- The Javadoc checks of the profile `repository`. The SDK and the model turn them on. -->
     <attune.doclint>none</attune.doclint>
     <!-- False in the modules that applications depend on. The profile `repository` leaves out the others. -->
     <attune.internal>true</attune.internal>
     <attune.quick>true</attune.quick>
+    <attune.console.checks.skip>${attune.quick}</attune.console.checks.skip>
     <attune.test.groups/>
-    <attune.test.excludedGroups>full</attune.test.excludedGroups>
-    <attune.it.includes>**/SmokeIT.java,**/WriteOutcomesIT.java</attune.it.includes>
+    <attune.test.excludedGroups>full,static</attune.test.excludedGroups>
+    <attune.it.includes>**/SmokeIT.java</attune.it.includes>
     <attune.it.excludes>**/*$*</attune.it.excludes>
   </properties>
 
@@ -405,7 +406,14 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Prest: only the tests that `full` adds, for a tree on which `mvn verify` has just passed. -->
+      <!-- mvn package -Pstatic: only the tests that read the code and the manual. They are all in attune-e2e, which turns them on. -->
+      <id>static</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Prest: the tests that neither `mvn verify` nor the profile `static` runs. -->
       <id>rest</id>
       <properties>
         <attune.full>true</attune.full>
@@ -413,9 +421,7 @@
         <attune.test.groups>full</attune.test.groups>
         <attune.test.excludedGroups/>
         <attune.it.includes>**/*IT.java</attune.it.includes>
-        <attune.it.excludes>**/SmokeIT.java,**/WriteOutcomesIT.java</attune.it.excludes>
-        <!-- Compiles only files that are newer than their classes, even if a dependency's jar was written again. -->
-        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <attune.it.excludes>**/SmokeIT.java</attune.it.excludes>
       </properties>
     </profile>
     <profile>

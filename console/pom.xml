@@ -85,7 +85,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <!-- Needs Node, so it is part of the full run. -->
-              <skip>${attune.quick}</skip>
+              <skip>${attune.console.checks.skip}</skip>
               <executable>npm</executable>
               <commandlineArgs>run verify</commandlineArgs>
             </configuration>

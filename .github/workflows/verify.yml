@@ -33,6 +33,21 @@ jobs:
           name: jdk-${{ matrix.java }}
           path: libraries.txt
 
+  # The format, the architecture rules and the manual's references.
+  static:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn spotless:check checkstyle:check package -Pstatic -Dattune.packages.skip
+
   # A library's POM can add dependencies for newer JDKs, which the full run would never test.
   same-libraries:
     needs: verify

@@ -148,6 +148,14 @@
 
   <profiles>
     <profile>
+      <id>static</id>
+      <properties>
+        <skipTests>false</skipTests>
+        <attune.test.groups>static</attune.test.groups>
+        <attune.test.excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
       <!-- A build without tests makes no test jars, and must not ask for them. -->
       <id>test-jars</id>
       <activation><property><name>!maven.test.skip</name></property></activation>

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the full run executes every test that {@code docs/reference/guarantees.md} cites. */
+@Tag("static")
 final class GuaranteesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern CITATION = Pattern.compile("`([A-Z]\\w+(?:Test|IT|Contract))[`.#]");

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** The allowed dependencies between modules. A module is named by its package below {@code dev.attune}. */
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
-@ArchTag("full")
+@ArchTag("static")
 class ModulesTest {
     private static final Map<String, Set<String>> MAY_USE = Map.ofEntries(
             entry("model", Set.of()),

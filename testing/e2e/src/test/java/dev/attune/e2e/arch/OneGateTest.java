@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * pipeline uses the planner. Inside the pipeline, the compiler enforces that a plan passes the gate.
  */
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
-@ArchTag("full")
+@ArchTag("static")
 class OneGateTest {
     private static final String PIPELINE = "dev.attune.services.pipeline";
 

@@ -26,7 +26,7 @@ import java.util.Set;
 
 /** Protocols translate, and nothing else: who may do what is known to the services that they call. */
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
-@ArchTag("full")
+@ArchTag("static")
 class ProtocolsTest {
     /** What checks no rights, or decides by them. */
     private static final Set<Class<?>> BEHIND_THE_SERVICES = Set.of(

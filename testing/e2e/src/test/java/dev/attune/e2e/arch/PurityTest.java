@@ -34,7 +34,7 @@ import java.util.UUID;
  * replayed (G8).
  */
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
-@ArchTag("full")
+@ArchTag("static")
 class PurityTest {
     private static final String[] PURE = {
         "dev.attune.model..",

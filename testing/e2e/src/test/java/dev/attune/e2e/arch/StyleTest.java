@@ -18,7 +18,7 @@ import java.io.ObjectOutputStream;
 
 /** Names, shapes and the parts of the JDK that attackers like. */
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
-@ArchTag("full")
+@ArchTag("static")
 class StyleTest {
     @ArchTest
     static final ArchRule names_say_what_a_class_is =

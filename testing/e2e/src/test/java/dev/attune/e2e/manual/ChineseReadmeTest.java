@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the commands and settings of the Chinese page equal to the English ones. */
+@Tag("static")
 final class ChineseReadmeTest {
     private static final String CHINESE = "README.zh-CN.md";
     private static final Pattern FENCED = Pattern.compile("(?s)```(?:sh|properties)\n(.*?)```");

@@ -7,10 +7,12 @@ import dev.attune.cli.command.support.HelpExamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Checks that {@code docs/reference/commands.md} matches the commands. With {@code -Dmanual.update=true}, regenerates it. */
+@Tag("static")
 final class ManualCommandReferenceTest {
     private static final String REGENERATE = "mvn package -pl testing/e2e -am -Dtest=ManualCommandReferenceTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dmanual.update=true";

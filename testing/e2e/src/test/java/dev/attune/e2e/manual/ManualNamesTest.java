@@ -24,11 +24,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Checks that every link, command, option, setting, class and route in the manual exists. */
+@Tag("static")
 final class ManualNamesTest {
     private static final CommandLine COMMANDS = CommandReference.createCommandTree();
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");

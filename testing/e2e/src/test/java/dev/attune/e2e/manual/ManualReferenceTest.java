@@ -22,11 +22,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the reference pages cover the code: policy fields, functions, metrics, error codes and limits. */
+@Tag("static")
 final class ManualReferenceTest {
     private static final Language LANGUAGE = new Language();
     private static final String[] PRODUCT = {"model", "core", "domain", "server", "clients"};

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the console's Chinese catalogs with the messages in the sources. */
-@Tag("full")
+@Tag("static")
 final class MessageTranslationTest {
     /** The console shows an untranslated message in English, so a contributor need not write Chinese. */
     private static final int UNTRANSLATED_PERCENT_MAX = 10;

@@ -13,9 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Programs that were compiled against a release keep working: each public type and member has the same signature. */
+@Tag("static")
 final class ReleasedMembersTest {
     private static final Pattern TYPE = Pattern.compile("public .*?(class|interface) ([\\w.$]+).*");
     private static final Pattern NOTHING_TO_A_CALLER = Pattern.compile("\\b(final|abstract|default|synchronized) ");

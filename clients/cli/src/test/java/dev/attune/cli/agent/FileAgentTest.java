@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The agent on a real directory, with real shell commands, on a host that allows no mount namespace. */
 @SuppressWarnings("NullAway.Init")
+@Tag("full")
 final class FileAgentTest {
     private static final InstanceSpec INSTANCE = InstanceSpec.of("i1", "prod", "web");
     private static final String RELOADED = "live delivered: reloaded the program";

@@ -144,6 +144,7 @@ final class WebSocketTest {
     }
 
     @Test
+    @Tag("full")
     void listenerThatBlocks_holdsNeitherOthersNorItsSendersNorTheClose() throws Exception {
         Pair blocked = connect();
         Pair other = connect();

@@ -7,8 +7,10 @@ import dev.attune.consensus.Membership;
 import dev.attune.consensus.ReplicatedLogContract;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 final class RaftLogTest extends ReplicatedLogContract {
     @Override
     protected LogCluster newCluster(Path root) {

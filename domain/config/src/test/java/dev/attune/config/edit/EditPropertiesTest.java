@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On random files, no edit is refused and only the intended bytes change. */
+@Tag("full")
 final class EditPropertiesTest {
     private static final long SEED = Long.getLong("attune.seed", 1);
     private static final int TRIES = Integer.getInteger("attune.tries", 60);

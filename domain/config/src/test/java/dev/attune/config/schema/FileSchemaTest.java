@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,7 @@ final class FileSchemaTest {
     }
 
     @ParameterizedTest
+    @Tag("full")
     @ValueSource(strings = {"https://json-schema.org/draft/2020-12/schema", "http://json-schema.org/draft-07/schema#"})
     void manyViolations_areTruncatedWithoutChangingTheVerdict(String dialect) {
         String choices =
@@ -123,6 +125,7 @@ final class FileSchemaTest {
     }
 
     @Test
+    @Tag("full")
     void schemaThatExpandsBeyondTheHeap_isRefused() {
         assertThatThrownBy(() -> schema("{\"pattern\": \"((a{1000}){1000}){1000}\"}"))
                 .isInstanceOf(InvalidDocumentException.class);
@@ -141,6 +144,7 @@ final class FileSchemaTest {
     }
 
     @Test
+    @Tag("full")
     void profilesThatMultiplyBeyondTheHeap_areRefused() {
         String profiles = IntStream.range(0, 250)
                 .mapToObj(i -> "#---\nspring.config.activate.on-profile=p" + i + "\n")
@@ -237,6 +241,7 @@ final class FileSchemaTest {
     }
 
     @Test
+    @Tag("full")
     void subschemasTimesValues_areLimited() {
         FileSchema schema =
                 schema("{\"additionalProperties\": {\"items\": {\"allOf\": [" + "{},".repeat(5_000) + "{}]}}}");

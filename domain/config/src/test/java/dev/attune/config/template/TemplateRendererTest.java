@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -170,6 +171,7 @@ final class TemplateRendererTest {
     }
 
     @Test
+    @Tag("full")
     void randomTemplate_isRenderedOrRefused() {
         List<String> pieces = List.of(
                 "{{",

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("What is stored of a rollout is read back as it was written, and nothing else is read")
@@ -80,6 +81,7 @@ final class RolloutRecordCodecTest {
     }
 
     @Test
+    @Tag("full")
     void changed_bytes_are_read_as_something_or_refused_and_nothing_worse() {
         long seed = 20_261_123;
         Random random = new Random(seed);

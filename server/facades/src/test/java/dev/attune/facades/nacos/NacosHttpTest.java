@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -213,6 +214,7 @@ final class NacosHttpTest {
     }
 
     @Test
+    @Tag("full")
     void pageOfLargeFiles_isRefusedBeforeItFillsMemory() throws Exception {
         for (int i = 0; i < 13; i++) publish(i + ".txt", "x".repeat(2 << 20));
         String page = CONFIGS + "?accessToken=admin&search=blur&dataId=*.txt&group=&pageNo=";

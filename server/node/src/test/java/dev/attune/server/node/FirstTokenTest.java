@@ -32,10 +32,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The administrator's token that a first start writes, by a clock that the test sets. */
+@Tag("full")
 final class FirstTokenTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -38,12 +38,14 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A data directory of each format, as its first version wrote it: see docs/operate/data-directory.md. */
+@Tag("full")
 final class StoredFormatsTest {
     @TempDir
     private Path directory;

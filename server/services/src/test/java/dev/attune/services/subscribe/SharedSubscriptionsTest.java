@@ -42,6 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +115,7 @@ final class SharedSubscriptionsTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("S2: ten thousand releases in a row while a thousand follow: none misses the last state")
     void longRunOfReleases_endsWithTheLastStateForEveryone() {
         long seed = Long.getLong("attune.seed", 1);
@@ -148,6 +150,7 @@ final class SharedSubscriptionsTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("S2: a storm of releases reaches a thousand followers as few updates, the first at once")
     void stormOfReleases_isToldInRounds() {
         List<RecordingSink> followers = new ArrayList<>();
@@ -504,6 +507,7 @@ final class SharedSubscriptionsTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("1,000 publishes while 100 subscribers come, stall and resume: none misses the last state")
     void thousandPublishes_noSubscriberMissesTheLastState() {
         long seed = 5;

@@ -7,10 +7,9 @@ import dev.attune.harness.process.ProcessResult;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The workload of users' writes on one healthy node. It is part of the quick run, and needs no root. */
+/** The workload of users' writes on one healthy node. It needs no root. */
 final class WriteOutcomesIT {
     private static final Pattern ROW = Pattern.compile("\\| raft, 1 healthy node( \\| [1-9]\\d*){3} \\|");
 
@@ -27,7 +26,6 @@ final class WriteOutcomesIT {
 
     @Test
     @OnlyInLongRun
-    @Tag("full")
     @DisplayName("R15: deployments, scale-downs and short jobs fail no good write")
     void goodWritesAmongDeployments_allSucceed() throws Exception {
         ProcessResult ended = CampaignIT.run(List.of(

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs sequences of commands on the product and on the {@link ReferenceModel}. docs/internals/reliability.md lists the options. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class KeyModelTest {
     private static final int SEEDS_PER_REPORT = 50;
 

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.client.config.ConfigChange;
+import dev.attune.client.config.ConfigParticipant;
 import dev.attune.e2e.guarded.OrdersProcess;
 import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.ProcessResult;
 import dev.attune.harness.process.RunningProcess;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
@@ -34,7 +37,7 @@ final class SmokeIT {
     private Path directory;
 
     @Test
-    void releaseByTheCli_reachesTheSdkAndASpringService_andSurvivesARestartAndARestore() throws Exception {
+    void writesAreRefusedRolledBackOrReleased_andSurviveARestartAndARestore() throws Exception {
         try (RunningProcess node = startNode()) {
             String token =
                     Files.readString(directory.resolve("data/admin-token")).strip();
@@ -54,7 +57,14 @@ final class SmokeIT {
                 assertThat(config.get("greeting")).contains("hello");
                 assertThat(orders.call("GET", "/greeting", "")).isEqualTo("hello");
 
-                cli("set", FILE, "greeting", "ciao");
+                assertThat(failToSet("prices.discount-percent", "95")).contains("Refused", "orders-1");
+
+                config.participate(new FailingParticipant());
+                assertThat(failToSet("greeting", FailingParticipant.GREETING)).contains("rolled back", "sdk-1");
+                await().atMost(TIMEOUT)
+                        .until(() -> orders.call("GET", "/greeting", "").equals("hello"));
+
+                assertThat(cli("set", FILE, "greeting", "ciao")).contains("released");
 
                 await().atMost(TIMEOUT).untilAsserted(() -> {
                     assertThat(config.get("greeting")).contains("ciao");
@@ -102,10 +112,19 @@ final class SmokeIT {
     }
 
     private String cli(String... arguments) throws IOException, InterruptedException {
+        return connect(arguments).runOrFail();
+    }
+
+    private String failToSet(String key, String value) throws IOException, InterruptedException {
+        ProcessResult result = connect("set", FILE, key, value).run();
+        assertThat(result.code()).as(result.text()).isEqualTo(1);
+        return result.text();
+    }
+
+    private ProcessLauncher connect(String... arguments) {
         return attune(arguments)
                 .environment("ATTUNE_ENDPOINTS", endpoint)
-                .environment("ATTUNE_TOKEN_FILE", "data/admin-token")
-                .runOrFail();
+                .environment("ATTUNE_TOKEN_FILE", "data/admin-token");
     }
 
     private ProcessLauncher attune(String... arguments) {
@@ -117,5 +136,16 @@ final class SmokeIT {
                 .environment("JAVA_HOME", System.getProperty("java.home"))
                 // Writing the CDS archives takes longer than these few starts save. PackagesIT covers them.
                 .environment("ATTUNE_NO_CDS", "1");
+    }
+
+    /** Accepts every value in the vote, and then fails to apply one of them. */
+    private static final class FailingParticipant implements ConfigParticipant {
+        static final String GREETING = "unusable";
+
+        @Override
+        public void apply(ConfigChange change) {
+            if (GREETING.equals(change.after().keys().get("greeting")))
+                throw new IllegalStateException("cannot use this greeting");
+        }
     }
 }

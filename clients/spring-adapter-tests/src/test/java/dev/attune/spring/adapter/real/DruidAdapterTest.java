@@ -8,6 +8,7 @@ import com.alibaba.druid.pool.GetConnectionTimeoutException;
 import dev.attune.model.config.KeyStatus.Effect;
 import java.sql.Connection;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Value;
@@ -18,6 +19,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** A Druid pool with its own login keys, whose size comes from a key that several pools could share. */
 @Timeout(120)
+@Tag("full")
 class DruidAdapterTest {
     private static final String PASSWORD = "db.main.password=second";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -11,6 +12,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** An in-memory database has a default user, and exists only while a connection is open. */
 @Timeout(120)
+@Tag("full")
 class EmbeddedDatabaseTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration

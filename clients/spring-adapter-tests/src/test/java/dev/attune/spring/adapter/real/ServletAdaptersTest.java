@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ import org.springframework.scheduling.config.ScheduledTask;
 
 /** Releases change the real components of one application on Tomcat. */
 @Timeout(180)
+@Tag("full")
 class ServletAdaptersTest {
     private static final String HIKARI = "spring.datasource.hikari.";
     private static final String EXECUTOR = "spring.task.execution.pool.";

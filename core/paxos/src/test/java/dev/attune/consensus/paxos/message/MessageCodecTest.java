@@ -3,11 +3,13 @@ package dev.attune.consensus.paxos.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.harness.junit.RunScope;
 import dev.attune.model.wire.MalformedException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class MessageCodecTest {
@@ -43,10 +45,12 @@ final class MessageCodecTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("attack 38: whatever bytes come, the answer is a message or a refusal, and little is allocated")
     void changedBytes_giveAMessageOrARefusal() {
         Random random = new Random(38);
-        for (int i = 0; i < 200_000; i++) {
+        int tries = RunScope.choose(40_000, 200_000);
+        for (int i = 0; i < tries; i++) {
             byte[] bytes = MessageCodec.encode(MESSAGES.get(random.nextInt(MESSAGES.size())));
             bytes = Arrays.copyOf(bytes, Math.max(1, bytes.length + random.nextInt(4) - 2));
             for (int flips = random.nextInt(4); flips >= 0; flips--)

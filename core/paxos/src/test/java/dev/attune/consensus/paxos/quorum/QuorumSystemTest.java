@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class QuorumSystemTest {
@@ -23,6 +24,7 @@ final class QuorumSystemTest {
     }
 
     @Test
+    @Tag("full")
     @DisplayName("G11: also after members were added and removed")
     void changedSystems_haveQuorumsThatMeet() {
         for (QuorumSystem system : systems()) {

@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
+@Tag("full")
 class ClimbIterationTest {
     private final ClimbFixture bed = new ClimbFixture(5);
     private final TuningHost host = bed.bed.host(1);

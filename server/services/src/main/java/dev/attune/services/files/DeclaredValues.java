@@ -8,6 +8,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TunedValues;
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
-/** Reads the values that people declared for tuned keys. {@link FileTuning} has the rules. Thread-safe; blocks. */
+/** The entry to tuned and declared values. {@link FileTuning} has the rules, and {@link LegacyFileTuning} those of earlier levels. Thread-safe; blocks. */
 public final class DeclaredValues {
     private final KeyspaceClient store;
     private final Transactions transactions;
@@ -36,7 +37,14 @@ public final class DeclaredValues {
     }
 
     public FileTuning of(FileSnapshot snapshot) {
-        return new FileTuning(snapshot, store.compatibilityLevel(), policies);
+        return areStoredInReleases()
+                ? new FileTuning(snapshot, policies)
+                : new LegacyFileTuning(snapshot, policies, store.compatibilityLevel());
+    }
+
+    /** Returns whether releases store the declared values, so that changing only one of those makes a release. */
+    public boolean areStoredInReleases() {
+        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT);
     }
 
     /** Returns the declared value of a key that has the value {@code current}: that value, unless a policy has set it. */
@@ -78,7 +86,8 @@ public final class DeclaredValues {
 
     /** Below compatibility level 6, records what a deployed content declares although it causes no release. */
     public void recordDeployment(Coordinate file, Bytes content, ReadLevel level) {
-        if (readTuned(file, level, FileTuning::isStored).orElse(true)) return;
+        if (areStoredInReleases()
+                || !readTuned(file, level, FileTuning::wasEverTuned).orElse(false)) return;
         transactions.run(view -> {
             TxnAttachments record = of(FileSnapshot.read(view, cache, file))
                     .declare(content, KeySet.NONE, KeySet.WHOLE_FILE)

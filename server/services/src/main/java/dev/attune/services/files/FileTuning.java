@@ -1,6 +1,5 @@
 package dev.attune.services.files;
 
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -8,8 +7,6 @@ import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TunedValues;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -29,13 +26,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The tuned values of one file, and what each kind of edit does to them. Only a policy makes a value tuned. Not thread-safe; blocks. */
-public final class FileTuning {
-    private final FileSnapshot snapshot;
+/**
+ * The tuned values of one file, and what each kind of edit does to them. Only a policy makes a value tuned. Each release stores these values, and
+ * {@link TuningRecord} infers those of older ones. Get an instance from {@link DeclaredValues#of}. Not thread-safe; blocks.
+ */
+public sealed class FileTuning permits LegacyFileTuning {
+    final FileSnapshot snapshot;
+    final Optional<TuningRecord> record;
     private final Coordinate file;
-    private final CompatibilityLevel level;
     private final PolicyFiles policies;
-    private final Optional<TuningRecord> record;
     private final TunedValues now;
     private @Nullable List<TuningPolicy> acting;
 
@@ -46,10 +45,9 @@ public final class FileTuning {
      */
     public record Replacement(String key, String value, @Nullable String tuned, TuningPolicy policy) {}
 
-    FileTuning(FileSnapshot snapshot, CompatibilityLevel level, PolicyFiles policies) {
+    FileTuning(FileSnapshot snapshot, PolicyFiles policies) {
         this.snapshot = snapshot;
         this.file = snapshot.file();
-        this.level = level;
         this.policies = policies;
         this.record = TuningRecord.read(snapshot.view(), file);
         this.now = record.isEmpty() || snapshot.current() == 0
@@ -57,33 +55,34 @@ public final class FileTuning {
                 : read(snapshot.readRelease(snapshot.current()));
     }
 
-    /** Returns whether releases store their tuned values. */
-    public boolean isStored() {
-        return level.enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT);
-    }
-
     public boolean wasEverTuned() {
         return record.isPresent();
     }
 
-    private TunedValues read(StoredRelease stored) {
-        if (isStored() && stored.tuned() != null) return stored.tuned();
+    /** Returns whether the declared values of a release are known, and not inferred. */
+    public boolean knowsDeclared(StoredRelease stored) {
+        return stored.tuned() != null;
+    }
+
+    TunedValues read(StoredRelease stored) {
+        if (knowsDeclared(stored)) return Objects.requireNonNull(stored.tuned());
         return record.map(each -> each.infer(stored, stored.release().number() == snapshot.current()))
                 .orElse(TunedValues.NONE);
     }
 
-    /** Returns the content of a release with the declared values in place of the tuned ones. Below level 6, only those of the current one are known. */
+    /** Returns the content of a release with the declared values in place of the tuned ones. */
     public Document parseDeclared(StoredRelease stored) {
-        return read(stored)
-                .without(key -> !isStored()
-                        && (stored.release().number() != snapshot.current()
-                                || findOwner(key).isEmpty()))
-                .removeFrom(snapshot.parse(stored));
+        return read(stored).removeFrom(snapshot.parse(stored));
+    }
+
+    /** Returns the keys whose declared values would change if the release of a canary rule replaced the current one. */
+    public KeySet findRedeclared(StoredRelease current, StoredRelease rule, StoredRelease parent) {
+        return KeySet.between(parseDeclared(current), parseDeclared(rule));
     }
 
     /** See {@link TunedValues#compare}. */
     public KeySet compare(StoredRelease one, StoredRelease other) {
-        return isStored() ? read(one).compare(read(other)) : KeySet.NONE;
+        return read(one).compare(read(other));
     }
 
     /** Returns the keys that differ from their declared values because of an acting policy. */
@@ -112,7 +111,6 @@ public final class FileTuning {
 
     /** Plans the change of a policy. */
     public TuningEffect tune(Bytes content) {
-        if (!isStored()) return TuningEffect.NONE;
         Map<String, String> after = parseKeys(content);
         TunedValues next = now;
         for (Map.Entry<String, String> each :
@@ -174,29 +172,16 @@ public final class FileTuning {
         Predicate<String> returns = key -> keys.contains(key)
                 && Objects.equals(after.get(key), old.get(key))
                 && (redeclared.contains(key) || !Objects.equals(after.get(key), before.get(key)));
-        if (!isStored())
-            then.listHidden().keySet().stream()
-                    .filter(key ->
-                            returns.test(key) && !isAdjusted(key) && !Objects.equals(after.get(key), before.get(key)))
-                    .forEach(this::warnOfDeclaration);
         return toEffect(
                 now.take(then.asRestored(), returns).retainIn(after),
                 record.map(each -> each.restore(
                         snapshot, earlier.release().number(), earlier.release().text(), keys, this::isAdjusted)));
     }
 
-    private void warnOfDeclaration(String key) {
-        RequestWarnings.add(
-                WarningCode.TUNED_VALUE,
-                "A policy had set the restored value of " + key + " in " + file
-                        + ". Below compatibility level 6, it becomes the declared value, and stays after the recovery.");
-    }
-
     /** Plans the return to an earlier release. A key stays tuned if its declared value was the same then. */
     public TuningEffect rollBack(StoredRelease earlier) {
         Bytes merged = earlier.release().text();
-        if (record.isEmpty() || earlier.declaredFormat() != null || (snapshot.current() == 0 && !isStored()))
-            return leave(merged);
+        if (record.isEmpty() || earlier.declaredFormat() != null) return leave(merged);
         Map<String, String> values = parseKeys(merged);
         List<TunedKey> kept = new ArrayList<>();
         for (TunedKey each : listOwned()) {
@@ -210,16 +195,12 @@ public final class FileTuning {
                 if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
             }
         }
-        boolean undoesOnlyTuning = merged.equals(snapshot.readCurrentContent())
-                && !level.enables(CompatibilityLevel.Behavior.TUNING_CONTINUES);
-        return undoesOnlyTuning
-                ? TuningEffect.NONE
-                : restore(earlier, merged, KeySet.WHOLE_FILE).keeping(merged, kept);
+        return restore(earlier, merged, KeySet.WHOLE_FILE).keeping(merged, kept);
     }
 
     private boolean hadSameDeclared(StoredRelease earlier, String key, String value) {
         TunedValues.Entry entry = Objects.requireNonNull(now.entries().get(key));
-        if (isStored() && earlier.tuned() != null) return entry.wasDeclared(earlier.findDeclared(key, value));
+        if (knowsDeclared(earlier)) return entry.wasDeclared(earlier.findDeclared(key, value));
         return entry.wasDeclared(value)
                 || record.orElseThrow().hadSameDeclared(key, earlier.release().number());
     }
@@ -228,10 +209,7 @@ public final class FileTuning {
     public List<Replacement> listReplaced(long release, Supplier<Bytes> content, KeySet named) {
         if (release == 0 || listActing().isEmpty()) return List.of();
         StoredRelease stored = snapshot.readRelease(release);
-        Map<String, String> hidden = (isStored()
-                        ? read(stored)
-                        : record.map(each -> each.infer(stored, true)).orElse(TunedValues.NONE))
-                .listHidden();
+        Map<String, String> hidden = readReplaced(stored).listHidden();
         Map<String, String> before = parseKeys(stored.release().text());
         List<Replacement> replaced = new ArrayList<>();
         parseKeys(content.get()).forEach((key, value) -> {
@@ -244,30 +222,35 @@ public final class FileTuning {
         return replaced;
     }
 
-    private TuningEffect toEffect(TunedValues next, Optional<TxnAttachments> update) {
+    /** Returns the tuned values of a release that was current until the last write. */
+    TunedValues readReplaced(StoredRelease stored) {
+        return read(stored);
+    }
+
+    TuningEffect toEffect(TunedValues next, Optional<TxnAttachments> update) {
         return new TuningEffect(
                 null,
                 List.of(),
                 update.orElse(TxnAttachments.NOTHING),
-                isStored() ? next : null,
-                isStored() && !next.equals(now) ? now.compare(next) : KeySet.NONE);
+                next,
+                next.equals(now) ? KeySet.NONE : now.compare(next));
     }
 
     private TunedValues retainIn(Bytes content) {
         return now.entries().isEmpty() ? now : now.retainIn(parseKeys(content));
     }
 
-    private Map<String, String> parseKeys(Bytes content) {
+    Map<String, String> parseKeys(Bytes content) {
         return DeclaredValues.parseKeys(file, content);
     }
 
-    private boolean isAdjusted(String key) {
+    boolean isAdjusted(String key) {
         return findOwner(key)
                 .filter(policy -> !(policy.method() instanceof Method.ByThreshold))
                 .isPresent();
     }
 
-    private Optional<TuningPolicy> findOwner(String key) {
+    Optional<TuningPolicy> findOwner(String key) {
         return listActing().stream()
                 .filter(each -> each.keys().contains(key))
                 .max(Comparator.comparingInt(each -> each.action().priority()));

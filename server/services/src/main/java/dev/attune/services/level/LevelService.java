@@ -21,7 +21,7 @@ import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.pipeline.StoppedEdits;
+import dev.attune.services.pipeline.EditProtection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +61,8 @@ public final class LevelService {
                 for (FileListing.Entry each : files.list(caller, environment, application, ReadLevel.STALE)
                         .files()) if (!each.pointer().isDeleted()) inspect(caller, each.file(), impact);
         for (String environment : files.environments(caller, ReadLevel.STALE).names())
-            new StoppedEdits(store, environment, ReadLevel.STALE, caller.rights())
-                    .listFiles()
+            new EditProtection(store, environment, ReadLevel.STALE, caller.rights())
+                    .listStoppedFiles()
                     .forEach(file -> impact.add(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY, file.toString()));
         return new LevelPreview(level.number(), NEWEST, impact.describe());
     }

@@ -296,11 +296,8 @@ final class EditValidator {
         StoredRelease parent = snapshot.findRelease(rule.release().parent()).orElse(null);
         if (!canariesFollow() || parent == null) return false;
         FileTuning tuning = declared.of(snapshot);
-        Document now = tuning.parseDeclared(current);
-        KeySet replaced = tuning.isStored()
-                ? KeySet.between(now, tuning.parseDeclared(rule))
-                : snapshot.compare(current, rule).intersect(snapshot.compare(parent, current));
-        return !KeySet.between(tuning.parseDeclared(parent), now).overlaps(replaced);
+        return !KeySet.between(tuning.parseDeclared(parent), tuning.parseDeclared(current))
+                .overlaps(tuning.findRedeclared(current, rule, parent));
     }
 
     /**

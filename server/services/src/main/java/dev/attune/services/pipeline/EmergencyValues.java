@@ -9,7 +9,6 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -38,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision the revision of the stored record; 0 for none
  * @param declared returns the declared value of a key that has some value
  */
-public record EmergencyValues(
+record EmergencyValues(
         Coordinate file,
         List<Entry> entries,
         @Nullable String deleter,
@@ -71,7 +71,7 @@ public record EmergencyValues(
      * @param digest the SHA-256 of the stored value; empty if the release removed it
      * @param rollback whether the write was an ordinary rollback, and no emergency
      */
-    public record Entry(String key, String digest, String author, String reason, boolean rollback) {}
+    record Entry(String key, String digest, String author, String reason, boolean rollback) {}
 
     /** Rollbacks have their own list, because an earlier version would take them for emergencies. */
     private record Stored(List<Entry> entries, @Nullable List<Entry> rollbacks, @Nullable String deleter) {
@@ -84,7 +84,7 @@ public record EmergencyValues(
     }
 
     /** Returns the files of an environment that have such values. Blocks. */
-    public static Map<Coordinate, EmergencyValues> list(KeyspaceClient store, String environment, ReadLevel level) {
+    static Map<Coordinate, EmergencyValues> list(KeyspaceClient store, String environment, ReadLevel level) {
         Map<Coordinate, EmergencyValues> found = new HashMap<>();
         Transactions transactions = new Transactions(store);
         for (KeyValue each : store.range(KeyRange.prefix(SystemKeys.of(FOLDER + environment + "/")), level)) {
@@ -139,9 +139,7 @@ public record EmergencyValues(
         if (emergency && edit instanceof FileEdit.EditKeys named) changed = addNamedKeys(changed, named.keys(), after);
         if (changed.isEmpty()) return Optional.empty();
         if (!emergency && changed.size() * batch.edits().size() > ROLLBACK_KEYS_MAX) changed = List.of(file.file());
-        if (rollback
-                && snapshot.view().store().compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY))
-            changed = List.of();
+        if (rollback && !LegacyProtection.recordsValues(snapshot.view().store())) changed = List.of();
         String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
         // An earlier value of the same key stays, because the instances may yet refuse this release.
         List<Entry> entries = snapshot.view().get(key(file)).stream()
@@ -196,7 +194,7 @@ public record EmergencyValues(
     }
 
     /** Returns the values that are still current, or that only tuning has changed. A null content means that the file does not exist. */
-    public List<Entry> findCurrent(Format format, @Nullable Bytes current) {
+    List<Entry> findCurrent(Format format, @Nullable Bytes current) {
         Map<String, String> digests = digest(file, format, current);
         Map<String, String> untuned = digest(file, format, current, declared);
         return entries.stream()
@@ -205,7 +203,7 @@ public record EmergencyValues(
     }
 
     /** Returns the current values at which a pipeline stops. It passes a secret, whose value stays on the server. */
-    public List<Entry> findCurrentExceptSecrets(Format format, @Nullable Bytes current) {
+    List<Entry> findCurrentExceptSecrets(Format format, @Nullable Bytes current) {
         Map<String, String> values = current == null
                 ? Map.of()
                 : ProfileKeys.read(file.file(), format, current, NodeLimits.parsing())
@@ -219,9 +217,10 @@ public record EmergencyValues(
      * Returns a warning if the next content undoes a protected value. Fails with {@code FAILED_PRECONDITION} unless that is allowed.
      *
      * @param allowed the keys that the caller has decided to undo; {@code *} for all
+     * @param binding selects the values whose undo needs such a decision
      */
-    public Optional<String> checkUndo(
-            Format format, @Nullable Bytes current, Bytes next, List<String> allowed, CompatibilityLevel level) {
+    Optional<String> checkUndo(
+            Format format, @Nullable Bytes current, Bytes next, List<String> allowed, Predicate<Entry> binding) {
         Map<String, String> wanted = digest(file, format, next);
         Map<String, String> present = digest(file, format, current);
         List<Entry> undone = findCurrent(format, current).stream()
@@ -230,10 +229,7 @@ public record EmergencyValues(
         if (undone.isEmpty()) return Optional.empty();
         List<Entry> refused = undone.stream()
                 .filter(each -> !allowed.contains("*") && !allowed.contains(each.key))
-                .filter(each -> level.enables(
-                        each.rollback
-                                ? CompatibilityLevel.Behavior.ROLLBACKS_STAY
-                                : CompatibilityLevel.Behavior.EMERGENCIES_STAY))
+                .filter(binding)
                 .toList();
         if (refused.isEmpty())
             return Optional.of(
@@ -258,13 +254,13 @@ public record EmergencyValues(
     }
 
     /** Ends the protection of the values that the source has too. A null content means that it lacks the file. Blocks. */
-    public void settle(KeyspaceClient store, Format format, @Nullable Bytes source) {
+    void settle(KeyspaceClient store, Format format, @Nullable Bytes source) {
         List<Entry> open = new ArrayList<>(entries);
         if (open.removeAll(findCurrent(format, source))) replace(store, open);
     }
 
     /** Ends the protection of all values, because the source has the current content. Blocks. */
-    public void settleAll(KeyspaceClient store) {
+    void settleAll(KeyspaceClient store) {
         replace(store, List.of());
     }
 

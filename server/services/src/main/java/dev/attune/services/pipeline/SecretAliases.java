@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SecretAliases(Set<String> supplied, Function<String, Optional<Bytes>> plaintexts) {
     /** Compares only ciphertexts. */
-    static final SecretAliases NONE = new SecretAliases(Set.of(), any -> Optional.empty());
+    public static final SecretAliases NONE = new SecretAliases(Set.of(), any -> Optional.empty());
 
     /** Returns the plaintext of a secret; empty if it cannot be decrypted. */
     public static Optional<Bytes> decrypt(Secrets secrets, Coordinate file, String ciphertext) {

@@ -3,17 +3,13 @@ package dev.attune.services.pipeline;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
 import dev.attune.api.warnings.CodedWarning;
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.diff.StoppedEdit;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.Format;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TunedValues;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -27,7 +23,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EditProtection.Candidate;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,44 +34,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps {@code apply} and {@code promote} from repeating the stopped edits of an environment, as one request sees them. Not thread-safe; blocks. */
-public final class StoppedEdits {
+/** The stopped edits of an environment, as one request sees them. Not thread-safe; blocks. */
+final class StoppedEdits {
     private final KeyspaceClient store;
     private final ReadLevel level;
     private final FilePermissions permissions;
     private final Map<Coordinate, List<StoppedWrite>> stops = new LinkedHashMap<>();
     private final Map<StoppedWrite, Long> revisions = new HashMap<>();
 
-    /**
-     * What a source would write.
-     *
-     * @param current null if the file does not exist
-     * @param next null for a deletion
-     * @param declares the keys whose tuned values the source has itself
-     */
-    public record Candidate(
-            Coordinate file,
-            Format format,
-            @Nullable Bytes current,
-            @Nullable Bytes next,
-            SecretAliases secrets,
-            List<String> declares) {
-        public Candidate(
-                Coordinate file, Format format, @Nullable Bytes current, @Nullable Bytes next, SecretAliases secrets) {
-            this(file, format, current, next, secrets, List.of());
-        }
-
-        private @Nullable Document parse(@Nullable Bytes content, TunedValues tuned) {
-            return content == null
-                    ? null
-                    : tuned.removeFrom(Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing()));
-        }
-    }
-
-    public StoppedEdits(KeyspaceClient store, String environment, ReadLevel level, FilePermissions permissions) {
+    StoppedEdits(KeyspaceClient store, String environment, ReadLevel level, FilePermissions permissions) {
         this.store = store;
         this.level = level;
         this.permissions = permissions;
@@ -89,39 +58,8 @@ public final class StoppedEdits {
     }
 
     /** Returns the files that have a stopped edit. */
-    public Set<Coordinate> listFiles() {
+    Set<Coordinate> listFiles() {
         return stops.keySet();
-    }
-
-    /**
-     * Returns the warnings of a write. Fails with {@code FAILED_PRECONDITION} if it repeats a part that no override names.
-     *
-     * @param valueChecks runs the checks of {@link StoppedValues} and {@link EmergencyValues}, which alone decide below level 6
-     */
-    public List<CodedWarning> check(Candidate write, List<String> overrides, Supplier<List<CodedWarning>> valueChecks) {
-        RepeatedParts repeated = find(write);
-        if (repeated.entries().isEmpty()) return valueChecks.get();
-        RepeatedParts blocked = repeated.without(overrides);
-        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY)) {
-            List<CodedWarning> warnings = valueChecks.get();
-            Coordinate file = write.file;
-            if (warnings.isEmpty() || !overrides.isEmpty())
-                blocked.toWarning()
-                        .ifPresent(each -> RequestWarnings.add(
-                                WarningCode.STOPPED_VALUE,
-                                each.about(file.application() + "/" + file.cluster() + "/" + file.file())
-                                        .message()));
-            return warnings;
-        }
-        // While an emergency value is current, its own refusal says what the source must have.
-        blocked.retain(each -> each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
-                .requireNone();
-        List<CodedWarning> warnings = new ArrayList<>(valueChecks.get());
-        blocked.requireNone();
-        repeated.toWarning()
-                .filter(own -> warnings.stream().noneMatch(each -> each.code().equals(own.code())))
-                .ifPresent(warnings::add);
-        return warnings;
     }
 
     /** Fails with {@code FAILED_PRECONDITION} if the content of a queued release repeats a rollout that was stopped while it waited. */
@@ -146,29 +84,30 @@ public final class StoppedEdits {
         }
     }
 
-    private RepeatedParts find(Candidate write) {
-        List<StoppedWrite> candidates = new ArrayList<>(stops.getOrDefault(write.file, List.of()));
+    /** Returns the parts of stopped edits that a write repeats. */
+    RepeatedParts find(Candidate write) {
+        List<StoppedWrite> candidates = new ArrayList<>(stops.getOrDefault(write.file(), List.of()));
         // A new file may be another one of its application, renamed.
-        if (write.current == null)
+        if (write.current() == null)
             stops.forEach((file, others) -> {
-                if (!file.equals(write.file)
-                        && file.application().equals(write.file.application())
+                if (!file.equals(write.file())
+                        && file.application().equals(write.file().application())
                         && permissions.allows(Verb.READ, file)) candidates.addAll(others);
             });
         List<RepeatedParts.Entry> entries = new ArrayList<>();
         for (StoppedWrite stop : candidates)
             entries.addAll(new Transactions(store).read(level, view -> compare(view, stop, write)));
-        return new RepeatedParts(write.file.file(), entries);
+        return new RepeatedParts(write.file().file(), entries);
     }
 
     private static List<RepeatedParts.Entry> compare(StoreView view, StoppedWrite stop, Candidate write) {
-        boolean own = stop.file().equals(write.file);
-        TunedValues tuned = DeclaredValues.readStored(view, write.file).orElse(TunedValues.NONE);
-        Document current = own ? write.parse(write.current, tuned) : readCurrent(view, stop);
-        Document next = write.parse(write.next, tuned.without(write.declares::contains));
+        boolean own = stop.file().equals(write.file());
+        TunedValues tuned = DeclaredValues.readStored(view, write.file()).orElse(TunedValues.NONE);
+        Document current = own ? write.parse(write.current(), tuned) : readCurrent(view, stop);
+        Document next = write.parse(write.next(), tuned.without(write.declares()::contains));
         List<RepeatedParts.Entry> entries = new ArrayList<>();
         boolean known = stop.forEachEdit(view, (before, after) -> {
-            StoppedEdit edit = new StoppedEdit(before, after, write.secrets.forEdit(before, after, current));
+            StoppedEdit edit = new StoppedEdit(before, after, write.secrets().forEdit(before, after, current));
             if (own || (next != null && edit.resembles(next)))
                 // A file that was deleted since shows nothing of what the edit removed or moved.
                 edit.findRepeats(current == null ? before : current, next)
@@ -188,8 +127,7 @@ public final class StoppedEdits {
     }
 
     /** Returns the keys of a file at which a source with its rolled-back writes would be refused. A secret's value stays on the server. */
-    public List<String> listRolledBack(Coordinate file) {
-        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY)) return List.of();
+    List<String> listRolledBack(Coordinate file) {
         Set<String> names = new TreeSet<>();
         for (StoppedWrite stop : stops.getOrDefault(file, List.of()))
             if (stop.kind() == StoppedWrite.Kind.UNDO || stop.kind() == StoppedWrite.Kind.ROLLBACK) {
@@ -205,18 +143,20 @@ public final class StoppedEdits {
     }
 
     /** Forgets the edits of a file unless the source of a promotion has one, which a promotion of other keys could still copy. */
-    public void forgetUnlessIn(Coordinate file, Format format, @Nullable Bytes current, Bytes source) {
-        if (find(new Candidate(file, format, current, source, SecretAliases.NONE)).entries().stream()
-                .noneMatch(RepeatedParts.Entry::known)) forget(file);
+    void forgetUnlessIn(Candidate source) {
+        boolean givenUp = source.next() == null
+                ? source.current() == null
+                : find(source).entries().stream().noneMatch(RepeatedParts.Entry::known);
+        if (givenUp) forget(source.file());
     }
 
     /** Forgets the edits of a file, because the source has given them up or may release them. Those that were stopped during the request stay. */
-    public void forget(Coordinate file) {
+    void forget(Coordinate file) {
         forget(stops.getOrDefault(file, List.of()));
     }
 
     /** Forgets that a file was created or deleted. Edits of its content stay, because it may return under another name. */
-    public void forgetAfterDeletion(Coordinate file) {
+    void forgetAfterDeletion(Coordinate file) {
         forget(stops.getOrDefault(file, List.of()).stream()
                 .filter(each -> each.before() == 0 || each.after() == 0)
                 .toList());

@@ -39,9 +39,8 @@ import org.jspecify.annotations.Nullable;
  * again by accident. They are stored as digests, and only below level 6, where {@link StoppedEdits} merely warns.
  *
  * @param stops newest first
- * @param revision the revision of the stored record; 0 for none
  */
-public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
+record StoppedValues(Coordinate file, List<Stop> stops) {
     private static final String FOLDER = "stopped/";
     // The records must not make an abort exceed the size of a transaction.
     private static final int TRANSACTION_BYTES_MAX = 1 << 20;
@@ -58,34 +57,36 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
      * @param digests by key, or by the name of the file for its whole content. An empty digest stands for a removal
      * @param byInstance whether a failing instance stopped it, and no person or guard. False in the records of f659d3f1
      */
-    public record Stop(long rollout, long release, String reason, Map<String, String> digests, boolean byInstance) {}
+    record Stop(long rollout, long release, String reason, Map<String, String> digests, boolean byInstance) {}
 
     private record Stored(List<Stop> stops) {}
 
-    public static Bytes key(Coordinate file) {
+    private static Bytes key(Coordinate file) {
         return SystemKeys.of(FOLDER + file);
     }
 
     /** @param stored null if the file has no record */
-    public static StoppedValues decode(Coordinate file, @Nullable KeyValue stored) {
+    private static StoppedValues decode(Coordinate file, @Nullable KeyValue stored) {
         return stored == null
-                ? new StoppedValues(file, List.of(), 0)
-                : new StoppedValues(file, Records.read(stored.value(), Stored.class).stops, stored.modRevision());
+                ? new StoppedValues(file, List.of())
+                : new StoppedValues(file, Records.read(stored.value(), Stored.class).stops);
     }
 
     /** Reads the record of a file from this node's state. Blocks. */
-    public static StoppedValues read(KeyspaceClient store, Coordinate file) {
+    static StoppedValues read(KeyspaceClient store, Coordinate file) {
         return decode(file, store.one(key(file), ReadLevel.STALE).orElse(null));
     }
 
-    /** Returns the files of an environment that have such values, from this node's state. Blocks. */
-    public static List<Coordinate> listFiles(KeyspaceClient store, String environment) {
+    /** Returns the files of an environment that have such values, with the revisions of their records. Blocks. */
+    static Map<Coordinate, Long> listRevisions(KeyspaceClient store, String environment, ReadLevel level) {
         Operation.Range keys = Operation.Range.of(KeyRange.prefix(SystemKeys.of(FOLDER + environment + "/")))
                 .withView(Operation.View.KEYS_ONLY);
-        return store.found(keys, ReadLevel.STALE).keyValues().stream()
-                .map(each -> each.key().toUtf8().split("/", 5))
-                .map(path -> new Coordinate(path[1], path[2], path[3], path[4]))
-                .toList();
+        Map<Coordinate, Long> revisions = new LinkedHashMap<>();
+        for (KeyValue each : store.found(keys, level).keyValues()) {
+            String[] path = each.key().toUtf8().split("/", 5);
+            revisions.put(new Coordinate(path[1], path[2], path[3], path[4]), each.modRevision());
+        }
+        return revisions;
     }
 
     /** Returns the writes that record the values of rollouts, for the transaction that stops them. Blocks. */
@@ -175,7 +176,7 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
     }
 
     /** Returns the keys to which the next content would give a stopped value, each with its stop. A null content is an absent file. */
-    public Map<String, Stop> findRepeated(Format format, @Nullable Bytes current, @Nullable Bytes next) {
+    Map<String, Stop> findRepeated(Format format, @Nullable Bytes current, @Nullable Bytes next) {
         Map<String, Stop> repeated = new LinkedHashMap<>();
         if (stops.isEmpty()) return repeated;
         Map<String, String> before = digestFile(format, current);
@@ -193,7 +194,7 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
      *
      * @param allowed the keys that the caller has decided to release anyway; {@code *} for all
      */
-    public Optional<String> checkRepeat(
+    Optional<String> checkRepeat(
             Format format,
             @Nullable Bytes current,
             @Nullable Bytes next,
@@ -222,8 +223,7 @@ public record StoppedValues(Coordinate file, List<Stop> stops, long revision) {
     }
 
     /** Forgets the values, because the source has given them up or may release them. Does nothing if another stop came first. Blocks. */
-    public void forget(KeyspaceClient store) {
-        if (revision == 0) return;
+    static void forget(KeyspaceClient store, Coordinate file, long revision) {
         store.run(new Operation.Txn(
                 List.of(Compare.modRevisionIs(key(file), revision)),
                 List.of(Operation.Delete.of(key(file))),

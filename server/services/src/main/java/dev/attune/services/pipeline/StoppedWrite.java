@@ -10,7 +10,6 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.Reversal;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TunedValues;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
@@ -89,7 +88,7 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
                                         origin)
                                 .store()));
         }
-        if (!view.store().compatibilityLevel().enables(CompatibilityLevel.Behavior.STOPPED_EDITS_STAY))
+        if (LegacyProtection.recordsValues(view.store()))
             writes.addAll(StoppedValues.planRecords(view, stopped, cause));
         return writes;
     }

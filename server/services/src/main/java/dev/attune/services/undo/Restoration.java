@@ -64,8 +64,7 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
         KeySet keys = KeySet.between(old, written).union(declared.compare(before, after));
 
         // Writes conflict in their declared values. A tuning step has none, and those of older releases are unknown.
-        boolean byDeclared =
-                declared.isStored() && after.tuned() != null && after.release().kind() != ReleaseKind.TUNING;
+        boolean byDeclared = declared.knowsDeclared(after) && after.release().kind() != ReleaseKind.TUNING;
         Document untuned = declared.parseDeclared(current);
         KeySet changed = keys.intersect(KeySet.between(byDeclared ? declared.parseDeclared(after) : written, untuned));
         if (!byDeclared && after.release().kind() != ReleaseKind.NORMAL)

@@ -41,33 +41,27 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.PinnedValues;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.DryRuns;
+import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.EditResolver;
-import dev.attune.services.pipeline.EmergencyValues;
-import dev.attune.services.pipeline.StoppedEdits;
-import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The steps that make an environment match a source: compare, stop obsolete rollouts, dry run, submit each change, update the source. A step holds no state
@@ -126,13 +120,7 @@ public final class ApplyService {
         return new SourceState(
                 files,
                 tracked.stream().map(SourceChanges.Tracked::id).toList(),
-                Stream.of(
-                                EmergencyValues.list(store, source.environment(), ReadLevel.STALE)
-                                        .keySet(),
-                                StoppedValues.listFiles(store, source.environment()),
-                                readStopped(caller, source.environment()).listFiles())
-                        .flatMap(Collection::stream)
-                        .distinct()
+                readProtection(caller, source.environment()).listFiles().stream()
                         .filter(file -> caller.rights().allows(Verb.READ, file))
                         .map(file -> file.application() + "/" + file.cluster() + "/" + file.file())
                         .sorted()
@@ -147,36 +135,17 @@ public final class ApplyService {
         caller.require(file, Verb.READ);
         ManagedFile managed = ManagedFile.decode(
                 store.one(ManagedFile.key(file), ReadLevel.LINEARIZABLE).orElse(null));
-        EmergencyValues emergency =
-                EmergencyValues.list(store, file.environment(), ReadLevel.STALE).get(file);
-        List<EmergencyValues.Entry> entries = emergency == null
-                ? List.of()
-                : new Transactions(store).run(view -> {
-                    FileSnapshot snapshot = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file);
-                    return emergency.findCurrentExceptSecrets(
-                            snapshot.format(), snapshot.current() == 0 ? null : snapshot.readCurrentContent());
-                });
+        EditProtection.ProtectedKeys keys =
+                readProtection(caller, file.environment()).listKeys(file);
         return new FileSource(
                 ApiValues.emptyToNull(managed.source()),
                 ApiValues.emptyToNull(managed.origin()),
-                listKeys(entries, false),
-                Stream.concat(
-                                listKeys(entries, true).stream(),
-                                readStopped(caller, file.environment()).listRolledBack(file).stream())
-                        .distinct()
-                        .toList());
+                keys.emergency(),
+                keys.rolledBack());
     }
 
-    private StoppedEdits readStopped(Principal caller, String environment) {
-        return new StoppedEdits(store, environment, ReadLevel.STALE, caller.rights());
-    }
-
-    private static List<String> listKeys(List<EmergencyValues.Entry> entries, boolean rollback) {
-        return entries.stream()
-                .filter(each -> each.rollback() == rollback)
-                .map(EmergencyValues.Entry::key)
-                .distinct()
-                .toList();
+    private EditProtection readProtection(Principal caller, String environment) {
+        return new EditProtection(store, environment, ReadLevel.STALE, caller.rights());
     }
 
     /** Compares files with their current releases. Writes nothing. */
@@ -400,14 +369,8 @@ public final class ApplyService {
         List<String> withdrawn = changes.withdraw(caller, source, obsolete);
         write(operations);
         // A source adopts the files that it has unchanged.
-        EmergencyValues.list(store, source.environment(), ReadLevel.STALE).forEach((file, emergency) -> {
-            if (origins.getOrDefault(file, Optional.empty()).isPresent()) emergency.settleAll(store);
-        });
-        for (Coordinate file : StoppedValues.listFiles(store, source.environment()))
-            if (origins.getOrDefault(file, Optional.empty()).isPresent())
-                StoppedValues.read(store, file).forget(store);
-        StoppedEdits stopped = readStopped(caller, source.environment());
-        update.adopt().forEach(each -> stopped.forget(source.file(each.path())));
+        EditProtection protection = readProtection(caller, source.environment());
+        update.adopt().forEach(each -> protection.end(source.file(each.path())));
         return new WithdrawnChanges(withdrawn);
     }
 

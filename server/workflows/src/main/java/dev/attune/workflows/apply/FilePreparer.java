@@ -35,10 +35,8 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.EditResolver;
-import dev.attune.services.pipeline.EmergencyValues;
-import dev.attune.services.pipeline.StoppedEdits;
-import dev.attune.services.pipeline.StoppedValues;
 import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
@@ -70,9 +68,7 @@ final class FilePreparer {
     private final Principal caller;
     private final SourceRef source;
     private final String from;
-    private final Map<Coordinate, EmergencyValues> emergencies;
-    private final Map<Coordinate, StoppedValues> stopped = new HashMap<>();
-    private final StoppedEdits stoppedEdits;
+    private final EditProtection protection;
     private final SourceRollouts rollouts;
     // The rollouts that deliver the values of each prepared file.
     private final Map<Coordinate, Set<Long>> continuing = new HashMap<>();
@@ -99,8 +95,7 @@ final class FilePreparer {
         this.pins = services.pins;
         this.caller = caller;
         this.source = source;
-        this.emergencies = EmergencyValues.list(reads, source.environment(), level);
-        this.stoppedEdits = new StoppedEdits(reads, source.environment(), level, caller.rights());
+        this.protection = new EditProtection(reads, source.environment(), level, caller.rights());
         this.from = from == null ? source.environment() : FileRequests.name("from", from);
     }
 
@@ -189,11 +184,9 @@ final class FilePreparer {
         List<Bytes> keys = List.of(
                 FileKeys.pointer(file),
                 FileSettings.key(file.environment(), file.application(), file.file()),
-                ManagedFile.key(file),
-                StoppedValues.key(file));
+                ManagedFile.key(file));
         List<KeyValue> found = reads.keys(keys, level);
         addedBytes += measure(found.get(1)) + 3 * measure(found.get(2));
-        if (found.get(3) != null) stopped.put(file, StoppedValues.decode(file, found.get(3)));
         Optional<Pointer> present = Optional.ofNullable(found.get(0)).map(Pointer::decode);
         if (present.map(Pointer::hold).isPresent()) rollouts.load();
         Optional<Pointer> pointer = findPointerAfterStops(file).or(() -> present);
@@ -272,10 +265,6 @@ final class FilePreparer {
                 stored.hasFormat(format) ? keepServerValues(desired, stored, declared) : declared, encrypted, transfer);
     }
 
-    private boolean storesDeclaredValues() {
-        return reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT);
-    }
-
     private Bytes keepServerValues(DesiredFile desired, Stored stored, Bytes content) {
         Bytes tuned = tuning.preview(stored.file, content, level);
         return isOnlyValidated(desired) ? tuned : pins.keep(stored.file, toText(stored.current), tuned);
@@ -339,7 +328,7 @@ final class FilePreparer {
         }
         Resolved resolved = resolve(desired, stored, format, matcher);
         Bytes rest = subtractRollouts(stored, format, resolved.content, matcher).orElse(null);
-        if (storesDeclaredValues() && !listAdopted(desired, file).isEmpty()) {
+        if (tuning.areStoredInReleases() && !listAdopted(desired, file).isEmpty()) {
             if (rest == null) rest = current;
         } else if (rest == null || (stored.hasFormat(format) && rest.equals(current))) {
             // A current release whose instances have not confirmed it can still be rolled back.
@@ -366,7 +355,7 @@ final class FilePreparer {
     private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
         List<CodedWarning> warnings = new ArrayList<>();
         if (file.desired().origin() != null) warnings.addAll(checkProtection(file, format));
-        if (storesDeclaredValues() && !file.declares().isEmpty())
+        if (tuning.areStoredInReleases() && !file.declares().isEmpty())
             warnings.add(WarningCode.TUNED_VALUE.with(
                     "a tuned value becomes the declared value: " + String.join(", ", file.declares())));
         transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
@@ -379,52 +368,23 @@ final class FilePreparer {
     private List<CodedWarning> checkProtection(PreparedFile file, Format format) {
         Bytes current = file.base() == 0 ? null : file.current();
         Bytes next = file.state() == DriftState.DELETED ? null : file.content();
-        List<String> overrides = ApiValues.orEmpty(file.desired().undoEmergency());
-        var write = new StoppedEdits.Candidate(
-                file.file(), format, current, next, file.secrets().toAliases(), file.declares());
-        return stoppedEdits.check(write, overrides, () -> {
-            List<CodedWarning> warnings = new ArrayList<>();
-            // A stopped value is named first, because it is the likely cause of the rollback.
-            checkStopped(file, format).map(WarningCode.STOPPED_VALUE::with).ifPresent(warnings::add);
-            EmergencyValues emergency = emergencies.get(file.file());
-            if (emergency != null && next != null)
-                emergency
-                        .checkUndo(format, current, next, overrides, reads.compatibilityLevel())
-                        .map(WarningCode.EMERGENCY_UNDONE::with)
-                        .ifPresent(warnings::add);
-            return warnings;
-        });
-    }
-
-    private Optional<String> checkStopped(PreparedFile file, Format format) {
-        StoppedValues values = stopped.get(file.file());
-        if (values == null) return Optional.empty();
-        Bytes content = file.content();
-        // Each run encrypts a secret anew, so its digest matches only with the ciphertext that was stopped.
-        if (!file.secrets().supplied().isEmpty())
-            for (StoppedValues.Stop each : values.stops())
-                content = file.secrets().reuse(content, toText(readRelease(file.file(), each.release())));
-        return values.checkRepeat(
-                format,
-                file.base() == 0 ? null : file.current(),
-                file.state() == DriftState.DELETED ? null : content,
+        SecretMatcher matcher = file.secrets();
+        return protection.check(
+                new EditProtection.Candidate(file.file(), format, current, next, matcher.toAliases(), file.declares()),
                 ApiValues.orEmpty(file.desired().undoEmergency()),
-                reads.compatibilityLevel());
+                matcher.supplied().isEmpty() ? null : matcher::reuse);
     }
 
     private static Bytes toText(Optional<StoredRelease> release) {
         return release.map(each -> each.release().text()).orElse(Bytes.EMPTY);
     }
 
-    /** Forgets the stopped values of a submitted file, and the emergency values that the source has too. */
+    /** Forgets what was stopped in a submitted file, and the emergency values that the source has too. */
     void endProtection(PreparedFile file) {
-        if (file.desired().base64() == null) stoppedEdits.forgetAfterDeletion(file.file());
-        else stoppedEdits.forget(file.file());
-        StoppedValues values = stopped.get(file.file());
-        if (values != null) values.forget(reads);
-        EmergencyValues emergency = emergencies.get(file.file());
-        if (emergency != null && file.desired().origin() != null)
-            emergency.settle(reads, file.settings().formatOf(file.file().file()), file.content());
+        protection.forgetStopped(file.file(), file.desired().base64() == null);
+        if (file.desired().origin() != null)
+            protection.settleEmergencies(
+                    file.file(), file.settings().formatOf(file.file().file()), file.content());
     }
 
     /** Returns the desired content; empty for a deletion. */

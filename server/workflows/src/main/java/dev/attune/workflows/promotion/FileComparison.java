@@ -35,9 +35,9 @@ import dev.attune.services.files.FileView;
 import dev.attune.services.files.ReleaseDiff;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.SecretAliases;
-import dev.attune.services.pipeline.StoppedEdits;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.workflows.promotion.FilePairReader.Side;
@@ -221,7 +221,7 @@ final class FileComparison {
             boolean prune,
             boolean namesFile,
             boolean copySecrets,
-            Function<StoppedEdits.Candidate, List<CodedWarning>> protection,
+            Function<EditProtection.Candidate, List<CodedWarning>> protection,
             CompatibilityLevel level,
             KeySet rollingOut) {}
 
@@ -336,7 +336,7 @@ final class FileComparison {
                 each -> Secrets.isMasked(target.file(), each, permissions)
                         ? Optional.empty()
                         : SecretAliases.decrypt(secrets, target.file(), each));
-        List<CodedWarning> warnings = new ArrayList<>(selection.protection.apply(new StoppedEdits.Candidate(
+        List<CodedWarning> warnings = new ArrayList<>(selection.protection.apply(new EditProtection.Candidate(
                 target.file(), content.format(), to == null ? null : current, put.content(), aliases)));
         transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
         if (!transfer.copied().isEmpty())

@@ -36,10 +36,9 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRuns;
-import dev.attune.services.pipeline.EmergencyValues;
+import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.pipeline.StoppedEdits;
-import dev.attune.services.pipeline.StoppedValues;
+import dev.attune.services.pipeline.SecretAliases;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.rollouts.RolloutOperations;
@@ -59,8 +58,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Compares two environments and promotes their differences as one change request. Thread-safe; blocks. */
 public final class PromotionService {
@@ -128,7 +127,6 @@ public final class PromotionService {
                 orEmpty(request.file())));
         caller.require(List.of(Verb.EDIT), environment, scope.application(), scope.file());
         validate(request);
-        Map<Coordinate, EmergencyValues> emergencies = EmergencyValues.list(store, environment, ReadLevel.LINEARIZABLE);
         EarlierRollouts earlier = new EarlierRollouts(
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.trackingKey(scope, request, "")),
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.sourceKey(scope, "")),
@@ -136,52 +134,34 @@ public final class PromotionService {
                 file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
                 rollout -> compareWith(caller, scope, request, rollout));
         if (releases(request)) earlier.stopObsolete(caller);
-        StoppedEdits stopped = new StoppedEdits(store, environment, ReadLevel.STALE, caller.rights());
-        List<String> overrides = orEmpty(request.undoEmergency());
+        EditProtection protection = new EditProtection(store, environment, ReadLevel.LINEARIZABLE, caller.rights());
         PromotionPlan plan = plan(
-                caller,
-                scope,
-                request,
-                write -> stopped.check(
-                        write, overrides, () -> checkValues(write, emergencies.get(write.file()), overrides)),
-                earlier);
-        if (!"dry-run".equals(request.mode())) {
-            emergencies.values().forEach(each -> settle(caller, scope, each));
-            StoppedValues.listFiles(store, environment).forEach(each -> forgetStopped(caller, scope, each));
-        }
+                caller, scope, request, write -> protection.check(write, orEmpty(request.undoEmergency())), earlier);
+        if ("dry-run".equals(request.mode())) return execute(caller, plan, request);
+        forEachSource(caller, scope, protection.listFiles(), protection::settleValues);
         Delivered<PromoteResponse> response = execute(caller, plan, request);
-        if (!"dry-run".equals(request.mode()))
-            stopped.listFiles().forEach(each -> forgetEdits(caller, scope, stopped, each));
+        forEachSource(caller, scope, protection.listStoppedFiles(), protection::settleEdits);
         return response;
     }
 
-    private List<CodedWarning> checkValues(
-            StoppedEdits.Candidate write, @Nullable EmergencyValues emergency, List<String> overrides) {
-        CompatibilityLevel level = store.compatibilityLevel();
-        Bytes next = Objects.requireNonNull(write.next());
-        List<CodedWarning> warnings = new ArrayList<>();
-        StoppedValues.read(store, write.file())
-                .checkRepeat(write.format(), write.current(), next, overrides, level)
-                .map(WarningCode.STOPPED_VALUE::with)
-                .ifPresent(warnings::add);
-        if (emergency != null)
-            emergency
-                    .checkUndo(write.format(), write.current(), next, overrides, level)
-                    .map(WarningCode.EMERGENCY_UNDONE::with)
-                    .ifPresent(warnings::add);
-        return warnings;
-    }
-
-    private void forgetEdits(Principal caller, PromotionScope scope, StoppedEdits stopped, Coordinate file) {
-        if (!mayPromote(caller, scope, file)) return;
-        Bytes current = reader.findCurrent(caller, file)
-                .map(view -> view.release().text())
-                .orElse(null);
-        FileView source = reader.findCurrent(caller, scope.toSource(file)).orElse(null);
-        if (source != null)
-            stopped.forgetUnlessIn(
-                    file, source.format(), current, source.release().text());
-        else if (current == null) stopped.forget(file);
+    /** Passes on what a promotion of all keys would write to each of these files. */
+    private void forEachSource(
+            Principal caller,
+            PromotionScope scope,
+            Set<Coordinate> targets,
+            Consumer<EditProtection.Candidate> action) {
+        for (Coordinate file : targets) {
+            if (!mayPromote(caller, scope, file)) continue;
+            Optional<FileView> source = reader.findCurrent(caller, scope.toSource(file));
+            action.accept(new EditProtection.Candidate(
+                    file,
+                    source.map(FileView::format).orElse(Format.BINARY),
+                    reader.findCurrent(caller, file)
+                            .map(view -> view.release().text())
+                            .orElse(null),
+                    source.map(view -> view.release().text()).orElse(null),
+                    SecretAliases.NONE));
+        }
     }
 
     private static boolean releases(PromoteRequest request) {
@@ -219,7 +199,7 @@ public final class PromotionService {
             Principal caller,
             PromotionScope scope,
             PromoteRequest request,
-            Function<StoppedEdits.Candidate, List<CodedWarning>> protection,
+            Function<EditProtection.Candidate, List<CodedWarning>> protection,
             EarlierRollouts earlier) {
         Set<String> unmatched = new LinkedHashSet<>(orEmpty(request.keys()));
         List<FileComparison.Plan> plans = new ArrayList<>();
@@ -288,7 +268,7 @@ public final class PromotionService {
 
     private FileComparison.Selection select(
             PromoteRequest request,
-            Function<StoppedEdits.Candidate, List<CodedWarning>> protection,
+            Function<EditProtection.Candidate, List<CodedWarning>> protection,
             KeySet rollingOut) {
         CompatibilityLevel level = store.compatibilityLevel();
         return new FileComparison.Selection(
@@ -299,30 +279,6 @@ public final class PromotionService {
                 protection,
                 level,
                 rollingOut);
-    }
-
-    /** Ends the protection of the emergency values that the source has too. */
-    private void settle(Principal caller, PromotionScope scope, EmergencyValues emergency) {
-        if (!mayPromote(caller, scope, emergency.file())) return;
-        Optional<FileView> source = reader.findCurrent(caller, scope.toSource(emergency.file()));
-        emergency.settle(
-                store,
-                source.map(FileView::format).orElse(Format.BINARY),
-                source.map(view -> view.release().text()).orElse(null));
-    }
-
-    /** Forgets the stopped values of a file once no promotion would repeat one, whichever keys it selects. */
-    private void forgetStopped(Principal caller, PromotionScope scope, Coordinate file) {
-        if (!mayPromote(caller, scope, file)) return;
-        StoppedValues stopped = StoppedValues.read(store, file);
-        Bytes current = reader.findCurrent(caller, file)
-                .map(view -> view.release().text())
-                .orElse(null);
-        reader.findCurrent(caller, scope.toSource(file))
-                .filter(source -> stopped.findRepeated(
-                                source.format(), current, source.release().text())
-                        .isEmpty())
-                .ifPresent(source -> stopped.forget(store));
     }
 
     private static boolean mayPromote(Principal caller, PromotionScope scope, Coordinate file) {

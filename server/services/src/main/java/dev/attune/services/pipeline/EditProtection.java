@@ -1,0 +1,176 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.access.FilePermissions;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.release.TunedValues;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.memory.NodeLimits;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps {@code apply} and {@code promote} from repeating the {@link StoppedEdits} of an environment, and from undoing its {@link EmergencyValues}.
+ * {@link LegacyProtection} has the rules of earlier levels. An instance serves one request. Not thread-safe; blocks.
+ */
+public final class EditProtection {
+    private final KeyspaceClient store;
+    private final StoppedEdits edits;
+    private final Map<Coordinate, EmergencyValues> emergencies;
+    private final LegacyProtection legacy;
+
+    /**
+     * What a source would write.
+     *
+     * @param current null if the file does not exist
+     * @param next null for a deletion
+     * @param declares the keys whose tuned values the source has itself
+     */
+    public record Candidate(
+            Coordinate file,
+            Format format,
+            @Nullable Bytes current,
+            @Nullable Bytes next,
+            SecretAliases secrets,
+            List<String> declares) {
+        public Candidate(
+                Coordinate file, Format format, @Nullable Bytes current, @Nullable Bytes next, SecretAliases secrets) {
+            this(file, format, current, next, secrets, List.of());
+        }
+
+        @Nullable Document parse(@Nullable Bytes content, TunedValues tuned) {
+            return content == null
+                    ? null
+                    : tuned.removeFrom(Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing()));
+        }
+    }
+
+    /** The keys of a file at which a source is refused, because of an emergency release or of a rollback. */
+    public record ProtectedKeys(List<String> emergency, List<String> rolledBack) {}
+
+    public EditProtection(KeyspaceClient store, String environment, ReadLevel level, FilePermissions permissions) {
+        this.store = store;
+        this.emergencies = EmergencyValues.list(store, environment, level);
+        // That read has brought this node up to date.
+        ReadLevel local = level.linearizable() ? ReadLevel.STALE : level;
+        this.edits = new StoppedEdits(store, environment, local, permissions);
+        this.legacy = new LegacyProtection(store, environment, local);
+    }
+
+    /** Returns the warnings of a write. Fails with {@code FAILED_PRECONDITION} if it repeats or undoes something that no override names. */
+    public List<CodedWarning> check(Candidate write, List<String> overrides) {
+        return check(write, overrides, null);
+    }
+
+    /** @param reuse gives a content the ciphertexts that another content has for the same secrets; null if it has no newly encrypted one */
+    public List<CodedWarning> check(Candidate write, List<String> overrides, @Nullable BinaryOperator<Bytes> reuse) {
+        RepeatedParts repeated = edits.find(write);
+        RepeatedParts blocked = repeated.without(overrides);
+        if (legacy.decidesAlone()) {
+            List<CodedWarning> warnings = checkValues(write, overrides, reuse);
+            if (warnings.isEmpty() || !overrides.isEmpty()) legacy.warnOf(blocked, write.file);
+            return warnings;
+        }
+        // While an emergency value is current, its own refusal says what the source must have.
+        blocked.retain(each -> each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
+                .requireNone();
+        List<CodedWarning> warnings = checkValues(write, overrides, reuse);
+        blocked.requireNone();
+        repeated.toWarning()
+                .filter(own -> warnings.stream().noneMatch(each -> each.code().equals(own.code())))
+                .ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private List<CodedWarning> checkValues(
+            Candidate write, List<String> overrides, @Nullable BinaryOperator<Bytes> reuse) {
+        List<CodedWarning> warnings = new ArrayList<>();
+        // A stopped value is named first, because it is the likely cause of the rollback.
+        legacy.checkRepeat(write, overrides, reuse)
+                .map(WarningCode.STOPPED_VALUE::with)
+                .ifPresent(warnings::add);
+        EmergencyValues emergency = emergencies.get(write.file);
+        if (emergency != null && write.next != null)
+            emergency
+                    .checkUndo(write.format, write.current, write.next, overrides, legacy::isBinding)
+                    .map(WarningCode.EMERGENCY_UNDONE::with)
+                    .ifPresent(warnings::add);
+        return warnings;
+    }
+
+    /** Returns the files in which anything is protected. */
+    public Set<Coordinate> listFiles() {
+        Set<Coordinate> files = new LinkedHashSet<>(emergencies.keySet());
+        files.addAll(legacy.listFiles());
+        files.addAll(edits.listFiles());
+        return files;
+    }
+
+    /** Returns the files that have a stopped edit. */
+    public Set<Coordinate> listStoppedFiles() {
+        return edits.listFiles();
+    }
+
+    /** Returns the protected keys of a file, except secrets, whose values stay on the server. */
+    public ProtectedKeys listKeys(Coordinate file) {
+        Set<String> emergency = new LinkedHashSet<>();
+        Set<String> rolledBack = new LinkedHashSet<>();
+        for (EmergencyValues.Entry each : listCurrentValues(file))
+            (each.rollback() ? rolledBack : emergency).add(each.key());
+        if (!legacy.decidesAlone()) rolledBack.addAll(edits.listRolledBack(file));
+        return new ProtectedKeys(List.copyOf(emergency), List.copyOf(rolledBack));
+    }
+
+    private List<EmergencyValues.Entry> listCurrentValues(Coordinate file) {
+        EmergencyValues values = emergencies.get(file);
+        if (values == null) return List.of();
+        return new Transactions(store).run(view -> {
+            FileSnapshot snapshot = FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file);
+            return values.findCurrentExceptSecrets(
+                    snapshot.format(), snapshot.current() == 0 ? null : snapshot.readCurrentContent());
+        });
+    }
+
+    /** Forgets what was stopped in a file that a source has submitted: it has given that up, or may release it. */
+    public void forgetStopped(Coordinate file, boolean deleted) {
+        if (deleted) edits.forgetAfterDeletion(file);
+        else edits.forget(file);
+        legacy.forget(file);
+    }
+
+    /** Ends the protection of the emergency values that a source has too. A null content means that it lacks the file. */
+    public void settleEmergencies(Coordinate file, Format format, @Nullable Bytes source) {
+        EmergencyValues values = emergencies.get(file);
+        if (values != null) values.settle(store, format, source);
+    }
+
+    /** Ends all protection of a file, because a source has its current content. */
+    public void end(Coordinate file) {
+        EmergencyValues values = emergencies.get(file);
+        if (values != null) values.settleAll(store);
+        forgetStopped(file, false);
+    }
+
+    /** Ends the protection of the values that no promotion of this whole source would undo or repeat. */
+    public void settleValues(Candidate source) {
+        settleEmergencies(source.file, source.format, source.next);
+        legacy.forgetUnlessIn(source);
+    }
+
+    /** Forgets the stopped edits of a file unless a promotion of this whole source would repeat one. */
+    public void settleEdits(Candidate source) {
+        edits.forgetUnlessIn(source);
+    }
+}

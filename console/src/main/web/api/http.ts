@@ -81,7 +81,9 @@ function parseWarnings(header: string): string[] {
 
 function reportWarnings(headers: Headers, isWrite: boolean, { onWarning, onPreview }: RequestOptions): void {
   const warnings = parseWarnings(headers.get("Attune-Coded-Warnings") ?? "[]");
-  const plain = headers.get("Attune-Warning");
+  // The server repeats some coded warnings for earlier clients, as the last values of this header.
+  let plain = headers.get("Attune-Warning") ?? "";
+  for (const each of warnings) plain = plain === each ? "" : plain.replace(`, ${each}`, "").replace(`${each}, `, "");
   if (plain && onWarning) onWarning(plain);
   else if (plain) warnings.push(plain);
   onPreview?.(warnings);

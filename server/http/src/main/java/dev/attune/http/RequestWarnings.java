@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -65,8 +66,12 @@ public final class RequestWarnings {
     /** Returns the response with the warnings in a header. A long list is shortened, but keeps every code. */
     synchronized Reply addTo(Reply reply) {
         if (messages.isEmpty() || reply.status() >= 400) return reply;
+        Reply plain = reply;
+        // Earlier clients read only this header.
+        for (String each : messages.getOrDefault(WarningCode.NODE_UNREACHABLE, Set.of()))
+            plain = plain.warning(Optional.of(each.replaceAll("[^ -~]", "?")));
         int room = HEADERS_LENGTH_MAX
-                - reply.headers().stream()
+                - plain.headers().stream()
                         .mapToInt(
                                 each -> each.getKey().length() + each.getValue().length())
                         .sum();
@@ -75,7 +80,7 @@ public final class RequestWarnings {
             header = encode(list(count, MESSAGE_LENGTH_MAX));
         for (int length = MESSAGE_LENGTH_MAX / 2; length > 0 && header.length() > room; length /= 2)
             header = encode(list(1, length));
-        return reply.header(CodedWarning.HEADER, header);
+        return plain.header(CodedWarning.HEADER, header);
     }
 
     private synchronized void put(WarningCode code, String message) {

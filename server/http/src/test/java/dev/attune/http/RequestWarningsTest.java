@@ -7,6 +7,8 @@ import dev.attune.api.warnings.WarningCode;
 import dev.attune.model.Bytes;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestWarningsTest {
     private static Optional<String> sendAfter(Runnable checks) {
@@ -30,6 +32,20 @@ class RequestWarningsTest {
         assertThat(header).matches("[ -~]+");
         assertThat(Json.read(Bytes.utf8(header), CodedWarning[].class))
                 .containsExactly(new CodedWarning("not-checked", text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NODE_UNREACHABLE, true", "NOT_CHECKED, false"})
+    void onlyAnUnreachableNode_isRepeatedForEarlierClients(WarningCode code, boolean repeated) {
+        var warnings = new RequestWarnings();
+        Reply reply = warnings.addTo(warnings.collect(() -> {
+            RequestWarnings.add(code, "node n3 did not respond");
+            return Reply.empty(204);
+        }));
+
+        assertThat(reply.header(CodedWarning.HEADER).orElseThrow()).contains("node n3");
+        assertThat(reply.header("Attune-Warning"))
+                .isEqualTo(Optional.of("node n3 did not respond").filter(any -> repeated));
     }
 
     @Test

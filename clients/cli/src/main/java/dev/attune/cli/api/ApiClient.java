@@ -27,6 +27,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -217,16 +219,19 @@ public final class ApiClient {
     }
 
     private void reportWarnings(HttpResponse<InputStream> response) {
-        response.headers().allValues("Attune-Warning").forEach(each -> messages.accept("warning: " + each));
+        List<CodedWarning> coded = new ArrayList<>();
         for (String header : response.headers().allValues(CodedWarning.HEADER)) {
             try {
                 for (JsonNode each : CliJson.parse(header.getBytes(StandardCharsets.UTF_8)))
-                    warnings.accept(CliJson.read(each, CodedWarning.class));
+                    coded.add(CliJson.read(each, CodedWarning.class));
             } catch (IllegalArgumentException | AttuneException e) {
                 // A header that a proxy has truncated must not make a committed write look failed.
-                warnings.accept(WarningCode.OTHER.with(header));
+                coded.add(WarningCode.OTHER.with(header));
             }
         }
+        for (String text : response.headers().allValues("Attune-Warning"))
+            if (coded.stream().noneMatch(each -> each.message().equals(text))) messages.accept("warning: " + text);
+        coded.forEach(warnings);
     }
 
     private HttpResponse<InputStream> awaitInstances(ApiRequest request, HttpResponse<InputStream> response) {

@@ -79,6 +79,15 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
                         each.instance(), each.state() == State.REJECTED, each.reason()));
     }
 
+    /** Returns whether at least half of the instances agreed, in each application that has an objection. Abstentions do not count. */
+    public boolean areObjectionsOutvoted() {
+        return listApplications(State::objects).stream()
+                .allMatch(application -> agreed.getOrDefault(application, 0)
+                        >= select(state -> state != State.ABSTAINED)
+                                .filter(each -> each.application().equals(application))
+                                .count());
+    }
+
     /** Says how many instances have applied the write. */
     public String describeApplied() {
         return "applied on " + countAgreed() + " of " + countAll() + " instances"

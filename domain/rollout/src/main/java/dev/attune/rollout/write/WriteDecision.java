@@ -200,7 +200,8 @@ public final class WriteDecision {
         return readers.computeIfAbsent(application, reads::test);
     }
 
-    private FleetTally sum() {
+    /** Returns the responses of all nodes in the present step. */
+    public FleetTally sum() {
         List<Response> unresponsive = new ArrayList<>();
         expected.forEach((node, applications) -> {
             if (findVersion(node) > 0) return;

@@ -112,8 +112,15 @@ final class CheckedWrite {
     }
 
     private String explain(String objection) {
-        String tuned = order.plan().describeTunedKeys();
-        return tuned.isEmpty() ? objection : objection + (objection.endsWith(".") ? " " : ". ") + tuned;
+        return addSentences(objection, order.plan().describeTunedKeys());
+    }
+
+    private String advise(String reason, boolean rolledBack) {
+        return addSentences(reason, ObjectionAdvice.describe(poll.awaitRemaining(), rolledBack, order.plan()));
+    }
+
+    private static String addSentences(String text, String more) {
+        return more.isEmpty() ? text : text + (text.endsWith(".") ? " " : ". ") + more;
     }
 
     /** The audit record has the conditions of the write, so a vote on an outdated plan is repeated instead. */
@@ -122,7 +129,7 @@ final class CheckedWrite {
         records.addAll(parts.audit.recordTargets(plan.author(), "file.refused", listFiles(), reason));
         view.commit(planned.conditions(), WriteRecords.attachRefused(records, order, planned));
         end(Outcome.REFUSED, reason);
-        return new AttuneException(ErrorCode.FAILED_PRECONDITION, "Nothing was published: " + reason);
+        return new AttuneException(ErrorCode.FAILED_PRECONDITION, "Nothing was published: " + advise(reason, false));
     }
 
     private DeliveryStatus awaitOutcome(OpenWrites.Steps steps, long revision) {
@@ -149,7 +156,8 @@ final class CheckedWrite {
         if (verdict.kind() == WriteVerdict.Kind.RELEASE)
             return succeed(Outcome.APPLIED, verdict.tally(), verdict.reason(), revision);
         end(Outcome.ROLLED_BACK, verdict.reason());
-        throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The release was rolled back: " + verdict.reason());
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION, "The release was rolled back: " + advise(verdict.reason(), true));
     }
 
     /** Stores a verdict. Returns the rollout that has taken the write over, possibly before the verdict; 0 if the write has ended. */

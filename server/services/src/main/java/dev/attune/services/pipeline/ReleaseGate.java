@@ -265,6 +265,20 @@ public final class ReleaseGate {
             return plan.batch().edits().stream().noneMatch(FileEdit.OfCanary.class::isInstance);
         }
 
+        /** Returns whether a checked write is the ordinary release of a change, as by apply and promote. */
+        public boolean releasesChange() {
+            return plan.batch().clearance() == Clearance.FULL;
+        }
+
+        /** Returns whether the write is a change that takes no other strategy now: it has approvals, is an emergency, or edits a canary rule. */
+        public boolean bindsStrategy() {
+            Batch batch = plan.batch();
+            if (releasesChange()) return files.get(0).environment().approvals() > 0;
+            return batch.clearance() == Clearance.APPROVED
+                    || (metadata().has(Exemption.EMERGENCY)
+                            && batch.edits().stream().anyMatch(FileEdit.PutEncrypted.class::isInstance));
+        }
+
         /** Returns the author, message and time of the releases. */
         public ReleaseMetadata metadata() {
             return plan.batch().metadata();

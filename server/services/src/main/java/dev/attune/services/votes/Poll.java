@@ -5,6 +5,8 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.rollout.RestartScope;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.write.ForecastGroup;
 import dev.attune.rollout.write.NodeTally;
 import dev.attune.rollout.write.WriteDecision;
@@ -28,6 +30,7 @@ import java.util.function.LongFunction;
 /** Feeds the tallies of all nodes to the {@link WriteDecision} of one write. It keeps one request open to each node. Not thread-safe; blocks. */
 public final class Poll implements AutoCloseable {
     private static final long TICK_MILLIS = 100;
+    private static final long REMAINING_MILLIS = 1_000;
 
     private final UUID round = UUID.randomUUID();
     private final LocalVoters local;
@@ -112,18 +115,33 @@ public final class Poll implements AutoCloseable {
                 decision.listed(Futures.await(peers.readRoster(scope)));
                 listAtMillis = nowMillis() + 2 * TICK_MILLIS;
             }
-            for (String node : decision.listNodes()) calls.computeIfAbsent(node, this::call);
-            Futures.await(CompletableFuture.anyOf(calls.values().toArray(CompletableFuture[]::new))
-                    .completeOnTimeout(NodeTally.UNKNOWN, TICK_MILLIS, TimeUnit.MILLISECONDS));
-            calls.entrySet().removeIf(call -> {
-                NodeTally news = call.getValue().getNow(null);
-                if (news != null) decision.tallied(call.getKey(), news);
-                return news != null;
-            });
+            receiveTallies();
             if (step != Step.COMMIT) CallerDeadline.requireWaiting();
             Optional<WriteVerdict> verdict = decision.decide(nowMillis());
             if (verdict.isPresent()) return verdict.get();
         }
+    }
+
+    /** Returns the responses after an objection, which does not wait for the others. They get a moment to arrive. */
+    public FleetTally awaitRemaining() {
+        long endMillis = nowMillis() + CallerDeadline.limit(REMAINING_MILLIS);
+        FleetTally tally = decision.sum();
+        while (tally.findObjection().isPresent() && tally.has(Response.State.AWAITED) && nowMillis() < endMillis) {
+            receiveTallies();
+            tally = decision.sum();
+        }
+        return tally;
+    }
+
+    private void receiveTallies() {
+        for (String node : decision.listNodes()) calls.computeIfAbsent(node, this::call);
+        Futures.await(CompletableFuture.anyOf(calls.values().toArray(CompletableFuture[]::new))
+                .completeOnTimeout(NodeTally.UNKNOWN, TICK_MILLIS, TimeUnit.MILLISECONDS));
+        calls.entrySet().removeIf(call -> {
+            NodeTally news = call.getValue().getNow(null);
+            if (news != null) decision.tallied(call.getKey(), news);
+            return news != null;
+        });
     }
 
     /** Ends the round on all nodes, without waiting. A node that misses this ends it after a timeout. */

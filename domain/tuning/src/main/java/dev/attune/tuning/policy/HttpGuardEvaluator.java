@@ -1,6 +1,7 @@
 package dev.attune.tuning.policy;
 
 import dev.attune.tuning.signal.Disturbances;
+import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.StepTotals;
 import dev.attune.tuning.signal.Steps;
@@ -17,6 +18,7 @@ import dev.attune.tuning.verdict.PastIncidents;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -57,7 +59,7 @@ record HttpGuardEvaluator(
     private static final double STALL_SHARE = 0.1;
     private static final int DROP_STALL_TIMES = 3;
     private static final double DROP_DEVIATIONS = 4;
-    /** The share of 4xx responses may rise by this much. A burst, as from a scanner, lasts fewer steps than a fault. */
+    /** The share of 4xx responses, or of abandoned requests, may rise by this much. A burst, as from a scanner, lasts fewer steps than a fault. */
     private static final double REJECTED_SHARE_MAX = 0.05;
 
     private static final int REJECTING_STEPS_MIN = 3;
@@ -72,7 +74,11 @@ record HttpGuardEvaluator(
             return checkLimit(spec, metrics).orElseGet(() -> evaluateLatency(spec.guard(), metrics));
         GuardVerdict throughput = evaluateThroughput(spec.guard(), metrics);
         if (metrics.byRoute()) return throughput;
-        return findRejections(spec.guard(), metrics)
+        return Stream.of(
+                        findLoss(spec.guard(), metrics.answered(), metrics.accepted(), "the share of 4xx responses"),
+                        findLoss(spec.guard(), metrics.all(), metrics.answered(), "the share of abandoned requests"))
+                .flatMap(Optional::stream)
+                .max(Comparator.comparing(GuardVerdict::verdict))
                 .filter(each -> each.verdict().compareTo(throughput.verdict()) > 0)
                 .orElse(throughput);
     }
@@ -82,7 +88,7 @@ record HttpGuardEvaluator(
         long[] minute = newest(endsAfter(), STEPS_OF_LIMIT);
         if (!spec.limitsLatency() || minute.length < STEPS_LATEST) return Optional.empty();
         StepTotals seconds = query.totals(metrics.seconds());
-        StepTotals requests = query.totals(metrics.succeeded());
+        StepTotals requests = query.totals(metrics.timed());
         double mean = LongStream.of(minute)
                         .mapToDouble(end -> seconds.sumAll(canaries, end))
                         .sum()
@@ -106,7 +112,7 @@ record HttpGuardEvaluator(
     /** With several routes, the plain mean is noisy. Unless routes are compared, it still fails a release that makes a rare one much slower. */
     private GuardVerdict evaluateLatency(Guard guard, HttpMetrics metrics) {
         StepTotals seconds = query.totals(metrics.seconds());
-        StepTotals requests = query.totals(metrics.succeeded());
+        StepTotals requests = query.totals(metrics.timed());
         GuardVerdict plain = compareDurations(
                 guard,
                 metrics,
@@ -199,10 +205,10 @@ record HttpGuardEvaluator(
         return observed;
     }
 
-    /** Returns a verdict if the canaries have more 4xx responses than both the baseline and they themselves before. */
-    private Optional<GuardVerdict> findRejections(Guard guard, HttpMetrics metrics) {
-        StepTotals all = query.totals(metrics.all());
-        StepTotals accepted = query.totals(metrics.accepted());
+    /** Returns a verdict if the canaries keep a smaller share of some requests than both the baseline and they themselves before. */
+    private Optional<GuardVerdict> findLoss(Guard guard, Selector requests, Selector kept, String lost) {
+        StepTotals all = query.totals(requests);
+        StepTotals accepted = query.totals(kept);
         CountSeries own = readRejected(all, accepted, canaries, endsAfter());
         CountSeries control = readRejected(all, accepted, baseline, endsAfter());
         List<CountSeries.Incident> shared = control.findIncidents().stream()
@@ -226,8 +232,7 @@ record HttpGuardEvaluator(
                 guard,
                 proven ? Verdict.REGRESSION : Verdict.INCONCLUSIVE,
                 (1 - now.rate()) / (1 - usual.rate()) - 1,
-                "the share of 4xx responses rose from " + Math.round(100 * usual.rate()) + "% to "
-                        + Math.round(100 * now.rate()) + "%"));
+                lost + " rose from " + Math.round(100 * usual.rate()) + "% to " + Math.round(100 * now.rate()) + "%"));
     }
 
     private static CountSeries readRejected(StepTotals all, StepTotals accepted, List<String> instances, long[] ends) {
@@ -266,7 +271,7 @@ record HttpGuardEvaluator(
                         each.actual / each.expected - 1,
                         "the canaries stopped responding: they completed " + Math.round(each.actual)
                                 + " requests instead of about " + Math.round(each.expected)
-                                + " (4xx responses do not count)");
+                                + " (4xx responses and abandoned requests do not count)");
         double relative = all.actual / all.expected - 1;
         double least = (1 - guard.margin()) * all.expected;
         String measured = describe("the rate of requests", relative, guard, nameReference(all.hasHistory)) + ": "

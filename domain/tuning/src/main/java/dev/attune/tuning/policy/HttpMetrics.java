@@ -1,6 +1,7 @@
 package dev.attune.tuning.policy;
 
 import dev.attune.tuning.signal.RequestMetric;
+import dev.attune.tuning.signal.RouteLabels;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SentMetrics;
 import java.util.List;
@@ -9,23 +10,36 @@ import java.util.stream.Stream;
 
 /**
  * The HTTP server metrics of an application, in the convention of Spring, OpenTelemetry or the Prometheus clients.
- * Requests to the Actuator are left out, because health checks succeed while the application's own requests hang.
+ * {@linkplain RouteLabels#PROBES Probes} are left out.
  *
- * @param accepted all but 4xx responses, which are what a wrong path or credential produces
- * @param succeeded neither 4xx nor 5xx responses, which are often much faster than real work
- * @param seconds the sum of the durations of {@code succeeded}; the same selector if that is a histogram
+ * @param answered all but the requests that their clients abandoned
+ * @param accepted those of {@code answered} that are no 4xx responses, which are what a wrong path or credential produces
+ * @param timed neither 4xx nor 5xx responses, which are often much faster than real work. Abandoned requests count, because they may have hung
+ * @param seconds the sum of the durations of {@code timed}; the same selector if that is a histogram
  * @param routeLabel the label that identifies the route
- * @param byRoute whether a {@link StageReviewer} compares the routes, so that the totals need not stand in for them
  */
 record HttpMetrics(
         Selector all,
+        Selector answered,
         Selector accepted,
         Selector failed,
-        Selector succeeded,
+        Selector timed,
         Selector seconds,
         String routeLabel,
         String statusLabel,
-        boolean byRoute) {
+        Review review) {
+    /** What a {@link StageReviewer} compares, so that the other guards need not stand in for it. */
+    enum Review {
+        NOTHING,
+        TOTALS,
+        ROUTES
+    }
+
+    /** Spring Boot 2 reports an abandoned request with the status 200 and this exception. */
+    private static final String CANCELLED = "CancelledServerWebExchangeException";
+
+    private static final String EXCEPTION_LABEL = "exception";
+    private static final String OPEN_TELEMETRY_STATUS = "http_response_status_code";
     private static final String SPRING = "http_server_requests_seconds";
     private static final String OPEN_TELEMETRY = "http_server_request_duration_seconds";
 
@@ -35,7 +49,7 @@ record HttpMetrics(
 
     private static final List<HttpMetrics> CONVENTIONS = Stream.of(
                     new RequestMetric(SPRING, "status", "uri"),
-                    new RequestMetric(OPEN_TELEMETRY, "http_response_status_code", "http_route"),
+                    new RequestMetric(OPEN_TELEMETRY, OPEN_TELEMETRY_STATUS, "http_route"),
                     new RequestMetric(PROMETHEUS, "status_code", "route"),
                     new RequestMetric(PROMETHEUS, "status", "path"),
                     new RequestMetric(PROMETHEUS, "code", "handler"))
@@ -51,42 +65,53 @@ record HttpMetrics(
     }
 
     private static HttpMetrics of(String count, String sum, String route, String status) {
-        String own = openSelector(route);
-        String succeeded = own + "," + status + "!~\"[45]..\"}";
+        Selector all = Selector.of(count).without(route, RouteLabels.PROBES);
+        Selector answered = all.without(status, String.join("|", listAbandonedStatuses(status)))
+                .without(EXCEPTION_LABEL, CANCELLED);
         return new HttpMetrics(
-                Selector.parse(count + own + "}"),
-                Selector.parse(count + own + "," + status + "!~\"4..\"}"),
-                Selector.parse(count + own + "," + status + "=~\"5..\"}"),
-                Selector.parse(count + succeeded),
-                Selector.parse(sum + succeeded),
+                all,
+                answered,
+                answered.without(status, "4.."),
+                Selector.parse(count + "{" + status + "=~\"5..\"}").without(route, RouteLabels.PROBES),
+                all.without(status, "[45].."),
+                Selector.of(sum).without(route, RouteLabels.PROBES).without(status, "[45].."),
                 route,
                 status,
-                false);
+                Review.NOTHING);
     }
 
-    HttpMetrics comparedByRoute() {
-        return new HttpMetrics(all, accepted, failed, succeeded, seconds, routeLabel, statusLabel, true);
+    /** OpenTelemetry omits the status if no response was sent. Another metric may omit it for a success. */
+    private static List<String> listAbandonedStatuses(String statusLabel) {
+        return statusLabel.equals(OPEN_TELEMETRY_STATUS) ? List.of("", "0") : List.of("UNKNOWN", "0");
     }
 
-    /** Returns the labels of the route, the status, and the method in both conventions. */
+    HttpMetrics with(Review other) {
+        return new HttpMetrics(all, answered, accepted, failed, timed, seconds, routeLabel, statusLabel, other);
+    }
+
+    boolean byRoute() {
+        return review == Review.ROUTES;
+    }
+
+    /** Returns the labels of the route, the status, the method in both conventions, and the exception. */
     List<String> responseLabels() {
-        return List.of(routeLabel, statusLabel, "method", "http_request_method");
+        return List.of(routeLabel, statusLabel, "method", "http_request_method", EXCEPTION_LABEL);
+    }
+
+    /** Returns whether these values of the {@link #responseLabels} are those of requests that their clients abandoned. */
+    boolean isAbandoned(List<String> values) {
+        return listAbandonedStatuses(statusLabel).contains(values.get(1))
+                || values.get(4).equals(CANCELLED);
     }
 
     /** Returns the labels that separate requests of different usual durations. */
     List<String> durationLabels() {
-        return byRoute ? responseLabels() : List.of(routeLabel);
+        return byRoute() ? responseLabels() : List.of(routeLabel);
     }
 
     /** Returns the responses that show that an instance works. */
     Selector working() {
-        return byRoute
-                ? Selector.parse(all.metric() + openSelector(routeLabel) + "," + statusLabel + "!~\"[45]..|30[^4]\"}")
-                : succeeded;
-    }
-
-    private static String openSelector(String route) {
-        return "{" + route + "!~\".*/actuator.*\"";
+        return accepted.without(statusLabel, review == Review.NOTHING ? "5.." : "5..|30[^4]");
     }
 
     /** Returns the application's own request metric, or else the first convention that it uses. */

@@ -25,7 +25,7 @@ final class RouteLatencies {
     RouteLatencies(SignalQuery query, HttpMetrics metrics, List<String> instances, long[] ends) {
         Map<List<String>, StepTotals> durations =
                 query.totals(metrics.seconds()).splitBy(metrics.durationLabels());
-        query.totals(metrics.succeeded()).splitBy(metrics.durationLabels()).forEach((route, requests) -> {
+        query.totals(metrics.timed()).splitBy(metrics.durationLabels()).forEach((route, requests) -> {
             query.checkLimit();
             StepTotals seconds = durations.get(route);
             if (seconds == null) return;

@@ -94,7 +94,7 @@ public record StageAnalysis(
         HttpMetrics found = findHttpMetrics(guards, sent).orElse(null);
         if (found == null) return StageReview.of(evaluate(evaluator, guards, stage, earlier));
         TrafficReader reader = new TrafficReader(query(), found);
-        HttpMetrics metrics = reader.hasRoutes() ? found.comparedByRoute() : found;
+        HttpMetrics metrics = found.with(reader.hasRoutes() ? HttpMetrics.Review.ROUTES : HttpMetrics.Review.TOTALS);
         Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics));
         StageReview review = StageReview.of(evaluate(evaluator, guards, stage, earlier, inputs));
         StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent());

@@ -24,6 +24,9 @@ final class StageReviewer {
     private static final int CHART_STEPS_BEFORE = 12;
     private static final int CHART_POINTS_MAX = 30;
 
+    /** The symptoms that {@link HttpGuardEvaluator} finds in the totals if there are no routes. */
+    private static final List<Symptom> LOSSES = List.of(Symptom.REJECTS, Symptom.ABANDONED);
+
     private final long stepMillis;
     private final int stepsPerReport;
     private final long[] endsBefore;
@@ -61,7 +64,7 @@ final class StageReviewer {
         if (objection == null || index < 0) return given;
         GuardVerdict old = tiles.get(index);
         if (old.verdict().rollsBack())
-            return objection.finding.symptom() == Symptom.REJECTS ? reword(given, old, objection.finding) : given;
+            return LOSSES.contains(objection.finding.symptom()) ? reword(given, old, objection.finding) : given;
         RouteFinding finding = objection.finding;
         double change = finding.symptom() == Symptom.FAILS ? Double.NaN : finding.change();
         tiles.set(
@@ -89,7 +92,7 @@ final class StageReviewer {
                         charts);
     }
 
-    /** The total of completed requests fails sooner than a route, but cannot tell 4xx responses from a hang. */
+    /** The total of completed requests fails sooner than a route, but cannot tell such losses from a hang. */
     private StageReview reword(StageReview given, GuardVerdict old, RouteFinding finding) {
         if (!hasRoutes) return given;
         String reason = "on the canaries, " + finding.describe(stepMillis);
@@ -128,16 +131,15 @@ final class StageReviewer {
                     case LATENCY -> isRepair ? List.of() : List.of(Symptom.SLOWS);
                     case THROUGHPUT ->
                         isRepair
-                                ? List.of(Symptom.REJECTS)
-                                : List.of(Symptom.REJECTS, Symptom.REDIRECTS, Symptom.VANISHES);
+                                ? LOSSES
+                                : List.of(Symptom.REJECTS, Symptom.ABANDONED, Symptom.REDIRECTS, Symptom.VANISHES);
                 };
         double margin = guard.guard().margin();
-        boolean comparesCanaries = hasRoutes || guard.aspect() == GuardSpec.Http.Aspect.LATENCY;
+        List<Symptom> onCanaries = symptoms.stream()
+                .filter(each -> hasRoutes || each == Symptom.REDIRECTS || each == Symptom.SLOWS)
+                .toList();
         return Stream.concat(
-                        traffic
-                                .findOnCanaries(comparesCanaries ? symptoms : List.of(), margin)
-                                .map(this::judgeCanaries)
-                                .stream(),
+                        traffic.findOnCanaries(onCanaries, margin).map(this::judgeCanaries).stream(),
                         traffic.findOnFleet(isRepair ? List.of() : symptoms, margin).map(this::judgeFleet).stream())
                 .max(Comparator.comparing(Objection::verdict).thenComparing(Objection::concern));
     }
@@ -147,7 +149,7 @@ final class StageReviewer {
         if (!finding.proven())
             return new Objection(finding, Verdict.INCONCLUSIVE, Concern.NONE, reason + ", but this is not certain yet");
         return switch (finding.symptom()) {
-            case FAILS, REJECTS, SLOWS -> new Objection(finding, Verdict.REGRESSION, Concern.NONE, reason);
+            case FAILS, REJECTS, ABANDONED, SLOWS -> new Objection(finding, Verdict.REGRESSION, Concern.NONE, reason);
             case REDIRECTS -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.DOUBTFUL, reason);
             case VANISHES -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.HELD, reason);
         };

@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.tuning.signal.RouteLabels;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.StepTotals;
 import dev.attune.tuning.traffic.Responses;
@@ -17,12 +18,19 @@ final class TrafficReader {
     private static final int INSTANCES_MAX = 50;
     private static final int STEPS_PER_REPORT_MAX = 6;
 
-    /** What Micrometer, OpenTelemetry and the Prometheus clients report if no handler matched. */
-    private static final Set<String> NO_ROUTE =
-            Set.of("", "UNKNOWN", "REDIRECTION", "NOT_FOUND", "/**", "/*", "/error", "none", "unmatched");
-
-    /** Probes succeed while the application's own requests hang. */
-    private static final Pattern PROBE = Pattern.compile("/(healthz?|healthcheck|livez|readyz?|metrics)");
+    /** What Micrometer, OpenTelemetry and the Prometheus clients report if no handler matched, and Attune's clients beyond a limit. */
+    private static final Set<String> NO_ROUTE = Set.of(
+            "",
+            "UNKNOWN",
+            "REDIRECTION",
+            "NOT_FOUND",
+            "root",
+            "/**",
+            "/*",
+            "/error",
+            "none",
+            "unmatched",
+            RouteLabels.OVERFLOW);
 
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
 
@@ -31,7 +39,8 @@ final class TrafficReader {
     private final List<Source> sources = new ArrayList<>();
 
     /** @param seconds null for error responses */
-    private record Source(String route, String status, StepTotals counts, @Nullable StepTotals seconds) {}
+    private record Source(
+            String route, String status, boolean abandoned, StepTotals counts, @Nullable StepTotals seconds) {}
 
     TrafficReader(SignalQuery query, HttpMetrics metrics) {
         this.query = query;
@@ -40,12 +49,11 @@ final class TrafficReader {
                 query.totals(metrics.seconds()).splitBy(metrics.responseLabels());
         all.splitBy(metrics.responseLabels()).forEach((labels, counts) -> {
             String path = labels.get(0);
-            if (PROBE.matcher(path).matches()) return;
             String name = (labels.get(2) + labels.get(3) + " " + path).strip();
             String route = NO_ROUTE.contains(path)
                     ? Traffic.UNMATCHED
                     : CONTROL.matcher(name).replaceAll("?");
-            sources.add(new Source(route, labels.get(1), counts, durations.get(labels)));
+            sources.add(new Source(route, labels.get(1), metrics.isAbandoned(labels), counts, durations.get(labels)));
         });
     }
 
@@ -75,7 +83,10 @@ final class TrafficReader {
                 double count = source.counts.countAll(instances, end);
                 if (count == 0) continue;
                 double seconds = source.seconds == null ? 0 : source.seconds.sumAll(instances, end);
-                byRoute.merge(source.route, Responses.of(source.status, count, seconds), Responses::plus);
+                Responses responses = source.abandoned
+                        ? Responses.ofAbandoned(count, seconds)
+                        : Responses.of(source.status, count, seconds);
+                byRoute.merge(source.route, responses, Responses::plus);
             }
             steps.add(new Traffic(byRoute, instances.size() - waiting.size()));
         }

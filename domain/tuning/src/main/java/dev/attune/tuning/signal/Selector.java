@@ -33,6 +33,13 @@ public record Selector(String metric, List<Matcher> matchers) {
         return parse(metric);
     }
 
+    /** Returns this selector without the series whose label matches a pattern. Not for patterns from users, because it checks no limit. */
+    public Selector without(String label, String pattern) {
+        List<Matcher> all = new ArrayList<>(matchers);
+        all.add(new Matcher(label, Operator.MATCHES_NOT, pattern, new LabelPattern(pattern)));
+        return new Selector(metric, all);
+    }
+
     /** How a label is compared. */
     public enum Operator {
         EQUAL("="),

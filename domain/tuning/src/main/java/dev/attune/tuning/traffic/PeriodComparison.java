@@ -94,7 +94,7 @@ final class PeriodComparison {
         Figures found =
                 switch (symptom) {
                     case FAILS -> compareFailures(route, margin.share());
-                    case REJECTS -> findReplaced(symptom, route, margin.share());
+                    case REJECTS, ABANDONED -> findReplaced(symptom, route, margin.share());
                     case REDIRECTS -> findReplaced(symptom, route, route.equals(Traffic.ALL) ? HALF / 2 : HALF);
                     case VANISHES -> findVanished(route);
                     case SLOWS -> compareDurations(route, margin);
@@ -144,6 +144,7 @@ final class PeriodComparison {
     private Figures findReplaced(Symptom symptom, String route, double margin) {
         Figures shares = compareShares(symptom, route, margin);
         if (!(shares.score() > 0)) return findFiltered(symptom, route);
+        if (symptom == Symptom.REDIRECTS && route.equals(Traffic.ALL) && lostMostWork()) return shares;
         double excess = countExcess(symptom, route);
         double expected = expectSuccesses(route);
         double lost = expected - shares.actual();
@@ -154,6 +155,11 @@ final class PeriodComparison {
         return unmatched
                 ? shares.withScore(Math.min(shares.score(), Math.max(SUSPICIOUS, scoreLoss(shares.actual(), expected))))
                 : shares;
+    }
+
+    /** Clients that follow a redirect get a login page. Without routes, only its short duration tells it from the successes that it replaces. */
+    private boolean lostMostWork() {
+        return own.total().seconds() < HALF * scale * other.total().seconds();
     }
 
     private Figures findFiltered(Symptom symptom, String route) {
@@ -243,14 +249,14 @@ final class PeriodComparison {
         for (String each : route.equals(Traffic.ALL) ? own.routes() : Set.of(route)) {
             Responses now = own.get(each);
             Responses reference = other.get(each);
-            if (reference.succeeded() < TIMED_REQUESTS_MIN) continue;
+            if (reference.timed() < TIMED_REQUESTS_MIN) continue;
             double usual = reference.meanSeconds();
             if (!hasBaseline && earlier.get(each).meanSeconds() > usual)
                 usual = earlier.get(each).meanSeconds();
-            count += now.succeeded();
+            count += now.timed();
             actual += now.seconds();
-            expected += now.succeeded() * usual;
-            variance += now.succeeded() * usual * usual * (1 + now.succeeded() / reference.succeeded());
+            expected += now.timed() * usual;
+            variance += now.timed() * usual * usual * (1 + now.timed() / reference.timed());
         }
         double limit = Math.max(margin.factor() * expected, expected + margin.seconds() * count);
         if (!(actual > limit)) return Figures.NONE;

@@ -6,20 +6,26 @@ package dev.attune.tuning.traffic;
  * @param redirected 3xx, except 304
  * @param rejected 4xx
  * @param failed 5xx
- * @param seconds the total duration of those that succeeded
+ * @param abandoned requests whose clients left before the response
+ * @param seconds the total duration of those that succeeded or were abandoned
  */
-public record Responses(double succeeded, double redirected, double rejected, double failed, double seconds) {
-    static final Responses NONE = new Responses(0, 0, 0, 0, 0);
+public record Responses(
+        double succeeded, double redirected, double rejected, double failed, double abandoned, double seconds) {
+    static final Responses NONE = new Responses(0, 0, 0, 0, 0, 0);
 
     /** Returns the responses with one status. */
     public static Responses of(String status, double count, double seconds) {
         char kind = status.length() == 3 && !status.equals("304") ? status.charAt(0) : '2';
         return switch (kind) {
-            case '3' -> new Responses(0, count, 0, 0, 0);
-            case '4' -> new Responses(0, 0, count, 0, 0);
-            case '5' -> new Responses(0, 0, 0, count, 0);
-            default -> new Responses(count, 0, 0, 0, seconds);
+            case '3' -> new Responses(0, count, 0, 0, 0, 0);
+            case '4' -> new Responses(0, 0, count, 0, 0, 0);
+            case '5' -> new Responses(0, 0, 0, count, 0, 0);
+            default -> new Responses(count, 0, 0, 0, 0, seconds);
         };
+    }
+
+    public static Responses ofAbandoned(double count, double seconds) {
+        return new Responses(0, 0, 0, 0, count, seconds);
     }
 
     public Responses plus(Responses other) {
@@ -28,15 +34,21 @@ public record Responses(double succeeded, double redirected, double rejected, do
                 redirected + other.redirected,
                 rejected + other.rejected,
                 failed + other.failed,
+                abandoned + other.abandoned,
                 seconds + other.seconds);
     }
 
     double all() {
-        return succeeded + redirected + rejected + failed;
+        return succeeded + redirected + rejected + failed + abandoned;
     }
 
-    /** Returns NaN without a successful response. */
+    /** Returns the requests whose durations count. An abandoned one may have hung. */
+    double timed() {
+        return succeeded + abandoned;
+    }
+
+    /** Returns NaN without a {@linkplain #timed timed} request. */
     double meanSeconds() {
-        return seconds / succeeded;
+        return seconds / timed();
     }
 }

@@ -94,7 +94,7 @@ final class RouteComparison {
     private static int countStepsToProve(Symptom symptom) {
         return switch (symptom) {
             case FAILS -> FAILING_STEPS_MIN;
-            case REJECTS, REDIRECTS -> PARTS;
+            case REJECTS, ABANDONED, REDIRECTS -> PARTS;
             case VANISHES, SLOWS -> MINUTE_STEPS;
         };
     }

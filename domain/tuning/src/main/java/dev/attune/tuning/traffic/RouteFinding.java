@@ -38,6 +38,7 @@ public record RouteFinding(Symptom symptom, String route, Figures figures, boole
         return switch (symptom) {
             case FAILS -> subject + " get 5xx responses: " + counts;
             case REJECTS -> subject + " get 4xx responses: " + counts;
+            case ABANDONED -> subject + " are abandoned by their clients: " + counts;
             case REDIRECTS -> subject + " are redirected: " + counts;
             case VANISHES -> subject + " hang or do not arrive: " + counts;
             case SLOWS ->

@@ -6,6 +6,8 @@ public enum Symptom {
     FAILS,
     /** 4xx responses replace its successes. */
     REJECTS,
+    /** Requests that their clients abandon replace its successes. */
+    ABANDONED,
     /** Redirects replace its successes. */
     REDIRECTS,
     /** Its successes end, and nothing replaces them: its requests hang, or its clients have left. */
@@ -18,6 +20,7 @@ public enum Symptom {
         return switch (this) {
             case FAILS -> responses.failed();
             case REJECTS -> responses.rejected();
+            case ABANDONED -> responses.abandoned();
             case REDIRECTS -> responses.redirected();
             case VANISHES, SLOWS -> responses.succeeded();
         };

@@ -83,9 +83,9 @@ public final class Traffic {
         double actual = 0;
         double expected = 0;
         for (String route : routes()) {
-            if (other.get(route).succeeded() == 0) continue;
+            if (other.get(route).timed() == 0) continue;
             actual += get(route).seconds();
-            expected += get(route).succeeded() * other.get(route).meanSeconds();
+            expected += get(route).timed() * other.get(route).meanSeconds();
         }
         return actual / expected;
     }

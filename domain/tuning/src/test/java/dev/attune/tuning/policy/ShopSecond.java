@@ -6,6 +6,12 @@ import java.util.function.UnaryOperator;
 
 /** The requests of one instance of a {@link SimulatedShop} in one second. An empty route stands for all routes. */
 final class ShopSecond {
+    /** Stands for the status of a request whose client left before the response. */
+    static final int ABANDONED = 0;
+
+    /** The same in Spring Boot 2, which reports it as 200 with an exception. */
+    static final int ABANDONED_IN_BOOT_2 = 1;
+
     private static final double REFUSAL_SECONDS = 0.003;
 
     /** @param load a share of the instance's usual requests */
@@ -69,6 +75,25 @@ final class ShopSecond {
     void redirectToLogin(String route) {
         double load = filter(route, 302, 1);
         if (severity < 0.5) add(severity < 0.25 ? "GET /login" : "GET UNKNOWN", 200, load, REFUSAL_SECONDS);
+    }
+
+    /** Lets clients leave after some time, as they do when requests hang. */
+    void abandon(String route, int status, double share, double seconds) {
+        for (int i = flows.size() - 1; i >= 0; i--) {
+            Flow flow = flows.get(i);
+            if (!succeeds(flow, route)) continue;
+            flows.set(i, flow.times(1 - share, 1));
+            add(flow.route, status, flow.load * share, seconds);
+        }
+    }
+
+    /** Gives all requests the labels of Spring Cloud Gateway, which names no routes. */
+    void hideRoutes() {
+        flows.replaceAll(each -> new Flow(
+                each.status == 302 ? "GET REDIRECTION" : each.status == 404 ? "GET NOT_FOUND" : "GET UNKNOWN",
+                each.status,
+                each.load,
+                each.seconds));
     }
 
     private double divert(String route, int status, double share, UnaryOperator<String> label) {

@@ -132,9 +132,17 @@ final class SimulatedShop {
 
     private static SeriesId name(Source source, String suffix) {
         String[] route = source.route.split(" ", 2);
+        String status =
+                switch (source.status) {
+                    case ShopSecond.ABANDONED -> "UNKNOWN";
+                    case ShopSecond.ABANDONED_IN_BOOT_2 -> "200";
+                    default -> String.valueOf(source.status);
+                };
+        String exception =
+                source.status == ShopSecond.ABANDONED_IN_BOOT_2 ? "CancelledServerWebExchangeException" : "none";
         return SeriesId.of(
                 "http_server_requests_seconds_" + suffix,
                 "i" + source.instance,
-                Map.of("method", route[0], "uri", route[1], "status", String.valueOf(source.status)));
+                Map.of("method", route[0], "uri", route[1], "status", status, "exception", exception));
     }
 }

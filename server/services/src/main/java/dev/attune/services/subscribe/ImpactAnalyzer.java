@@ -9,6 +9,7 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.Keyspace;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,18 @@ public final class ImpactAnalyzer {
 
     private static final int GUARANTEED_PERCENT = 25;
 
+    // After parsing this much, a search lets other tasks use its worker.
+    private static final int TURN_BYTES = 512 << 10;
+
     private final Keyspace keyspace;
     private final FileCache cache;
+    private final ImportSourceCache sources;
     private final Executor workers;
 
     public ImpactAnalyzer(Keyspace keyspace, MemoryPool files, Executor workers) {
         this.workers = workers;
         this.keyspace = keyspace;
+        this.sources = new ImportSourceCache(keyspace);
         this.cache = new FileCache(files, GUARANTEED_PERCENT);
     }
 
@@ -42,26 +48,58 @@ public final class ImpactAnalyzer {
             byApplication
                     .computeIfAbsent(each.spec().application(), name -> new ArrayList<>())
                     .add(each);
-        List<InstanceRecord> touched = new ArrayList<>();
-        // Only the first read asks the leader, which may be far away.
-        CompletableFuture<Long> revision = CompletableFuture.completedFuture(0L);
-        for (Map.Entry<String, List<InstanceRecord>> each : byApplication.entrySet()) {
-            ApplicationReader reader =
-                    new ApplicationReader(keyspace, cache, files.get(0).environment(), each.getKey());
-            revision = revision.thenCompose(
-                            known -> known == 0 ? reader.load(Set.of(), Set.of()) : reader.loadAtLeast(known))
-                    // Reading an evicted file again blocks, so this must leave the thread that completes reads.
-                    .thenCompose(read -> CompletableFuture.supplyAsync(
-                            () -> {
-                                touched.addAll(selectTouched(files, each.getKey(), read, each.getValue()));
-                                read.files()
-                                        .forEach(
-                                                file -> file.releases().values().forEach(Loaded::evict));
-                                return read.revision();
-                            },
-                            cache.executorFor(read.parsedBytes(), workers)));
+        Search search = new Search(files);
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (Map.Entry<String, List<InstanceRecord>> each : byApplication.entrySet())
+            done = done.thenCompose(previous -> search.visit(each.getKey(), each.getValue()));
+        return done.thenApply(last -> search.touched);
+    }
+
+    /**
+     * A walk over the applications of an environment. Every rollout repeats it each second, so an application that does not use the files
+     * must cost neither parsing nor a wait in the workers' queue. Only one step accesses it at a time.
+     */
+    private final class Search {
+        private final List<Coordinate> files;
+        private final String environment;
+        private final Set<String> owners = new TreeSet<>();
+        private final List<InstanceRecord> touched = new ArrayList<>();
+        private long revision;
+        private long bytesInTurn;
+
+        Search(List<Coordinate> files) {
+            this.files = files;
+            environment = files.get(0).environment();
+            files.forEach(each -> owners.add(each.application()));
         }
-        return revision.thenApply(last -> touched);
+
+        CompletableFuture<Void> visit(String application, List<InstanceRecord> instances) {
+            ApplicationReader reader = new ApplicationReader(keyspace, cache, environment, application);
+            // Only the first read asks the leader, which may be far away.
+            if (revision == 0)
+                return reader.load(Set.of(), Set.of()).thenCompose(read -> evaluate(application, read, instances));
+            return sources.isIndependent(environment, application, owners, revision)
+                    .thenCompose(independent -> independent
+                            ? CompletableFuture.completedFuture(null)
+                            : reader.loadAtLeast(revision).thenCompose(read -> evaluate(application, read, instances)));
+        }
+
+        private CompletableFuture<Void> evaluate(
+                String application, ApplicationReader.Result read, List<InstanceRecord> instances) {
+            sources.put(environment, application, read);
+            bytesInTurn += read.parsedBytes();
+            // Reading an evicted file again blocks, so that must leave the thread that completes reads.
+            boolean endsTurn =
+                    revision == 0 || bytesInTurn > TURN_BYTES || !Collections.disjoint(read.applications(), owners);
+            if (endsTurn) bytesInTurn = 0;
+            revision = read.revision();
+            return CompletableFuture.runAsync(
+                    () -> {
+                        touched.addAll(selectTouched(files, application, read, instances));
+                        read.files().forEach(file -> file.releases().values().forEach(Loaded::evict));
+                    },
+                    cache.executorFor(read.parsedBytes(), endsTurn ? workers : Runnable::run));
+        }
     }
 
     private List<InstanceRecord> selectTouched(

@@ -3,6 +3,7 @@ package dev.attune.client.signal;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
 import dev.attune.model.signal.MetricNames;
+import dev.attune.model.signal.RouteLabels;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 
@@ -29,7 +31,10 @@ import java.util.function.DoubleSupplier;
  * {@code orders.latency} becomes {@code orders_latency_seconds}. Thread-safe.
  */
 public final class Signals {
-    /** The maximum number of counters, timers and gauges. Additional meters work but are not reported. */
+    /**
+     * The maximum number of counters, timers and gauges. Additional meters work but are not reported. Timers with the labels of a route and
+     * a status have a second such limit, beyond which their requests are reported under the route {@code OTHER}.
+     */
     public static final int METERS_MAX = 2_000;
 
     private static final System.Logger LOG = System.getLogger(Signals.class.getName());
@@ -37,12 +42,18 @@ public final class Signals {
     private static final int FRAME_MEASUREMENTS_MAX = 500;
     private static final long FRAME_BYTES_MAX = 1 << 20;
 
+    private static final List<String> ROUTE_LABELS = List.of("uri", "http_route", "route", "path", "handler");
+    private static final List<String> STATUS_LABELS =
+            List.of("status", "http_response_status_code", "status_code", "code");
+    private static final int OVERFLOW_TIMERS_MAX = 200;
+
     private final Voice voice;
     private final Executor worker;
     private final long intervalNanos;
     private final Map<Id, Object> meters = new ConcurrentHashMap<>();
     private final CopyOnWriteArrayList<SignalSource> sources = new CopyOnWriteArrayList<>();
     private final ArrayBlockingQueue<LogLine> lines = new ArrayBlockingQueue<>(LINES_MAX);
+    private final AtomicInteger requestTimers = new AtomicInteger();
     private final AtomicLong dropped = new AtomicLong();
     private final AtomicBoolean full = new AtomicBoolean();
     private final AtomicBoolean collecting = new AtomicBoolean();
@@ -78,7 +89,23 @@ public final class Signals {
 
     /** Returns the timer with this name and these labels. */
     public Timer timer(String name, String... labels) {
-        return meter(new Id(MetricNames.metric(name, "s", false), labels(labels)), Timer.class, new Timer());
+        Id id = new Id(MetricNames.metric(name, "s", false), labels(labels));
+        String route = findLabel(id, ROUTE_LABELS);
+        String status = findLabel(id, STATUS_LABELS);
+        if (route.isEmpty()
+                || status.isEmpty()
+                || meters.containsKey(id)
+                || RouteLabels.isProbe(id.labels.getOrDefault(route, ""))) return meter(id, Timer.class, new Timer());
+        if (requestTimers.get() >= METERS_MAX)
+            id = new Id(id.name, labels(route, RouteLabels.OVERFLOW, status, id.labels.getOrDefault(status, "")));
+        if (requestTimers.get() < METERS_MAX + OVERFLOW_TIMERS_MAX && meters.putIfAbsent(id, new Timer()) == null)
+            requestTimers.incrementAndGet();
+        return meter(id, Timer.class, new Timer());
+    }
+
+    /** Returns the first of these labels that a meter has, or an empty string. */
+    private static String findLabel(Id id, List<String> labels) {
+        return labels.stream().filter(id.labels::containsKey).findFirst().orElse("");
     }
 
     /** Registers a gauge that calls {@code level} for each report. Replaces a gauge with the same name and labels. */
@@ -121,7 +148,7 @@ public final class Signals {
     }
 
     private boolean hasRoomFor(Id id) {
-        if (meters.size() < METERS_MAX || meters.containsKey(id)) return true;
+        if (meters.size() - requestTimers.get() < METERS_MAX || meters.containsKey(id)) return true;
         if (!full.getAndSet(true))
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -9,6 +9,7 @@ import dev.attune.model.signal.Measurement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -110,6 +111,32 @@ final class SignalsTest {
         assertThat(signals.counter("x")).isSameAs(signals.counter("x"));
         assertThatThrownBy(() -> signals.timer("latency")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> signals.counter("y", "odd")).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void routesBeyondTheLimit_countInTheTotals_andLeaveRoomForOtherMeters() {
+        for (int i = 0; i < Signals.METERS_MAX + 30; i++)
+            signals.timer("requests", "uri", "/r" + i, "status", "500").record(Duration.ofMillis(5));
+        signals.timer("requests", "uri", "/livez", "status", "500").record(Duration.ofMillis(5));
+        signals.gauge("pool.size", () -> 7);
+        signals.tick(0);
+
+        assertThat(told)
+                .filteredOn(each -> each.labels().equals(Map.of("uri", "OTHER", "status", "500")))
+                .singleElement()
+                .satisfies(each -> assertThat(((Measurement.Histogram) each.value()).counts())
+                        .containsExactly(30));
+        assertThat(value("pool_size")).isEqualTo(Measurement.Gauge.of(7));
+    }
+
+    @Test
+    void firstError_isReportedAlthoughOtherMetersHaveFilledTheLimit() {
+        for (int i = 0; i < Signals.METERS_MAX + 1; i++) signals.counter("c" + i);
+        signals.timer("requests", "uri", "/pay", "status", "500").record(Duration.ofMillis(5));
+        signals.tick(0);
+
+        assertThat(told).hasSize(Signals.METERS_MAX + 1);
+        assertThat(((Measurement.Histogram) value("requests_seconds")).counts()).containsExactly(1);
     }
 
     @Test

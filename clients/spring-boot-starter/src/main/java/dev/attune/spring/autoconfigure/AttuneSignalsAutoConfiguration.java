@@ -1,8 +1,11 @@
 package dev.attune.spring.autoconfigure;
 
+import dev.attune.spring.signal.CompositeOverflowPostProcessor;
 import dev.attune.spring.signal.SignalMeterRegistry;
 import dev.attune.spring.source.AttuneConnection;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.config.MeterFilter;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -27,6 +30,11 @@ import org.springframework.context.annotation.Conditional;
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnProperty(name = "attune.signals.enabled", matchIfMissing = true)
 public final class AttuneSignalsAutoConfiguration {
+    @Bean
+    static CompositeOverflowPostProcessor attuneCompositeOverflowPostProcessor(ObjectProvider<MeterFilter> filters) {
+        return new CompositeOverflowPostProcessor(filters);
+    }
+
     @Bean
     SignalMeterRegistry attuneSignalMeterRegistry(AttuneConnection connection) {
         SignalMeterRegistry registry = new SignalMeterRegistry();

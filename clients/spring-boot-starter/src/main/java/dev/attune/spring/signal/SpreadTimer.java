@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.distribution.TimeWindowMax;
 import io.micrometer.core.instrument.distribution.pause.PauseDetector;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** A timer that also keeps the distribution since the last report. */
 final class SpreadTimer extends AbstractTimer {
@@ -15,9 +16,18 @@ final class SpreadTimer extends AbstractTimer {
     private final LongAdder nanos = new LongAdder();
     private final TimeWindowMax greatest;
     private final dev.attune.client.signal.Timer spread = new dev.attune.client.signal.Timer();
+    private final @Nullable SpreadTimer overflow;
 
-    SpreadTimer(Id id, Clock clock, DistributionStatisticConfig config, PauseDetector pauses, TimeUnit unit) {
+    /** @param overflow the timer that is reported instead of this one; null if this one is reported */
+    SpreadTimer(
+            Id id,
+            Clock clock,
+            DistributionStatisticConfig config,
+            PauseDetector pauses,
+            TimeUnit unit,
+            @Nullable SpreadTimer overflow) {
         super(id, clock, config, pauses, unit, false);
+        this.overflow = overflow;
         greatest = new TimeWindowMax(clock, config);
     }
 
@@ -27,7 +37,8 @@ final class SpreadTimer extends AbstractTimer {
         count.increment();
         nanos.add(took);
         greatest.record((double) took, TimeUnit.NANOSECONDS);
-        spread.record(took, TimeUnit.NANOSECONDS);
+        if (overflow == null) spread.record(took, TimeUnit.NANOSECONDS);
+        else overflow.record(took, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -43,6 +54,10 @@ final class SpreadTimer extends AbstractTimer {
     @Override
     public double max(TimeUnit unit) {
         return greatest.poll(TimeUnit.NANOSECONDS) / unit.toNanos(1);
+    }
+
+    boolean overflows() {
+        return overflow != null;
     }
 
     Measurement.Histogram take() {

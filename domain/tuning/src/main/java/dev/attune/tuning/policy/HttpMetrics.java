@@ -1,7 +1,7 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.model.signal.RouteLabels;
 import dev.attune.tuning.signal.RequestMetric;
-import dev.attune.tuning.signal.RouteLabels;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SentMetrics;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.attune.tuning.policy;
 
-import dev.attune.tuning.signal.RouteLabels;
+import dev.attune.model.signal.RouteLabels;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.StepTotals;
 import dev.attune.tuning.traffic.Responses;

@@ -1,4 +1,4 @@
-package dev.attune.tuning.signal;
+package dev.attune.model.signal;
 
 import java.util.regex.Pattern;
 

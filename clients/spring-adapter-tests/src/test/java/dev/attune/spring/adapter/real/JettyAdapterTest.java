@@ -4,9 +4,11 @@ import static dev.attune.spring.adapter.real.RunningApplication.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.KeyStatus;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterRegistry;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,17 +86,21 @@ class JettyAdapterTest {
     }
 
     @Test
-    void busyPool_saysThatItKeepsItsThreads() {
+    void busyPool_followsALowerSize_andGrowsAgain() {
         BlockingServlet servlet = app.bean(BlockingServlet.class);
-        app.releaseLive("server.jetty.threads.max=24", "server.jetty.max-connections=500");
-        servlet.send(app.rest(), 30);
-        awaitTrue(() -> servlet.countRunning() >= 18);
-
-        app.tryRelease("server.jetty.threads.max=8", "server.jetty.max-connections=500");
-
-        assertThat(app.awaitStatus("server.jetty.threads.max", KeyStatus.Effect.UNKNOWN))
-                .contains("only when they are idle");
-        servlet.finishAll();
+        RestClient client = app.rest();
+        String connections = "server.jetty.max-connections=500";
+        for (int size : List.of(24, 30)) {
+            app.releaseLive("server.jetty.threads.max=" + size, connections);
+            // The acceptor and the selector take two threads, and Jetty reserves some.
+            Backlog.assertShrinks(
+                    task -> servlet.execute(client, task),
+                    size - 6,
+                    6,
+                    () -> app.releaseLive("server.jetty.threads.max=8", connections));
+            assertThat(Integer.parseInt(app.readReports().get("adapter_jetty_active")))
+                    .isLessThanOrEqualTo(8);
+        }
     }
 
     @Test

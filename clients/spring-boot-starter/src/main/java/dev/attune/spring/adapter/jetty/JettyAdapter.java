@@ -11,6 +11,7 @@ import dev.attune.spring.adapter.support.SettingsAdapter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.Server;
@@ -25,6 +26,7 @@ public final class JettyAdapter extends SettingsAdapter {
             Map.of("ConnectionLimit", "MaxConnections", "NetworkConnectionLimit", "MaxNetworkConnectionCount");
 
     private final ApplicationContext context;
+    private final Map<QueuedThreadPool, SurplusThreads> surpluses = new ConcurrentHashMap<>();
 
     public JettyAdapter(ApplicationContext context) {
         this.context = context;
@@ -68,18 +70,26 @@ public final class JettyAdapter extends SettingsAdapter {
                         NumericSetting.ofCount(
                                 "server.jetty.threads.min", 0, 8, pool::getMinThreads, pool::setMinThreads),
                         NumericSetting.ofCount(
-                                "server.jetty.threads.max", threadsMin, 200, pool::getMaxThreads, pool::setMaxThreads));
+                                "server.jetty.threads.max",
+                                threadsMin,
+                                200,
+                                pool::getMaxThreads,
+                                findSurplus(pool)::setMax));
     }
 
-    /** A thread of Jetty takes queued tasks without looking at the pool's maximum. */
+    private SurplusThreads findSurplus(QueuedThreadPool pool) {
+        return surpluses.computeIfAbsent(pool, SurplusThreads::new);
+    }
+
     @Override
     public void apply(PropertyChange change, UndoLog undo) {
         super.apply(change, undo);
         Server server = findServer();
         if (server != null
                 && server.getThreadPool() instanceof QueuedThreadPool pool
-                && pool.getBusyThreads() > pool.getMaxThreads())
-            change.reportUnknown("server.jetty.threads.max", "Jetty ends its surplus threads only when they are idle");
+                && findSurplus(pool).keepsSurplus())
+            change.reportUnknown(
+                    "server.jetty.threads.max", "the queue is full, so surplus threads work on until it has room");
     }
 
     /** The value -1 means no limit. */
@@ -100,7 +110,7 @@ public final class JettyAdapter extends SettingsAdapter {
         Server server = findServer();
         if (server != null && server.getThreadPool() instanceof QueuedThreadPool pool)
             new AdapterMetrics(sink, name(), Map.of())
-                    .reportGauge("active", pool.getBusyThreads())
+                    .reportGauge("active", findSurplus(pool).countWorking())
                     .reportGauge("waiting", pool.getQueueSize())
                     .reportGauge("max", pool.getMaxThreads());
     }

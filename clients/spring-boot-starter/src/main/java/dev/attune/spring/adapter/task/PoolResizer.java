@@ -1,19 +1,23 @@
 package dev.attune.spring.adapter.task;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a busy pool follow a lower core size. The JDK ends a thread above that size only when it is idle, but one above the maximum after its
- * current task. So the maximum is lowered too, until the surplus threads have ended. Thread-safe.
+ * current task. So the maximum is lowered too, until the surplus threads have ended or a bounded queue overflows. Thread-safe.
  */
 final class PoolResizer {
     private static final long POLL_MILLIS = 100;
 
     private final ThreadPoolExecutor pool;
-    // The maximum that returns when the surplus threads have ended; 0 if the pool has its own.
-    private int suspendedMax;
+    // Null while the pool has its own settings.
+    private @Nullable Suspended suspended;
+
+    private record Suspended(int maxSize, RejectedExecutionHandler handler) {}
 
     PoolResizer(ThreadPoolExecutor pool) {
         this.pool = pool;
@@ -21,42 +25,49 @@ final class PoolResizer {
 
     /** Returns the configured maximum. */
     synchronized int maxSize() {
-        return suspendedMax > 0 ? suspendedMax : pool.getMaximumPoolSize();
+        return suspended == null ? pool.getMaximumPoolSize() : suspended.maxSize();
     }
 
     /** Runs a change of the pool's core or maximum size. */
     synchronized void resize(Runnable change) {
-        restoreMax();
+        int before = suspended == null ? pool.getCorePoolSize() : Integer.MAX_VALUE;
+        restore();
         change.run();
-        // With a bounded queue, the threads above the core size keep tasks from being rejected.
-        if (hasBoundedQueue() || !hasSurplus()) return;
-        suspendedMax = pool.getMaximumPoolSize();
+        if (pool.getCorePoolSize() >= before || !hasSurplus() || isQueueFull()) return;
+        suspended = new Suspended(pool.getMaximumPoolSize(), pool.getRejectedExecutionHandler());
+        // The lower maximum must reject no task that the configured one would accept.
+        pool.setRejectedExecutionHandler((task, executor) -> {
+            restore();
+            executor.execute(task);
+        });
         pool.setMaximumPoolSize(targetSize());
-        restoreMaxWhenShrunk();
+        restoreWhenShrunk();
     }
 
-    /** Returns whether threads above the core size go on as long as tasks are waiting. */
+    /** Returns whether threads above the core size go on, because a full queue needs them. */
     boolean keepsSurplus() {
-        return hasBoundedQueue()
+        return isQueueFull()
                 && hasSurplus()
                 && maxSize() > targetSize()
                 && !pool.getQueue().isEmpty();
     }
 
-    private synchronized void restoreMaxWhenShrunk() {
-        if (suspendedMax > 0 && hasSurplus() && !pool.isShutdown())
+    private synchronized void restoreWhenShrunk() {
+        if (suspended != null && hasSurplus() && !pool.isShutdown())
             CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(this::restoreMaxWhenShrunk);
-        else restoreMax();
+                    .execute(this::restoreWhenShrunk);
+        else restore();
     }
 
-    private void restoreMax() {
-        if (suspendedMax > pool.getMaximumPoolSize()) pool.setMaximumPoolSize(suspendedMax);
-        suspendedMax = 0;
+    private synchronized void restore() {
+        if (suspended == null) return;
+        if (suspended.maxSize() > pool.getMaximumPoolSize()) pool.setMaximumPoolSize(suspended.maxSize());
+        pool.setRejectedExecutionHandler(suspended.handler());
+        suspended = null;
     }
 
-    private boolean hasBoundedQueue() {
-        return pool.getQueue().remainingCapacity() < Integer.MAX_VALUE / 2;
+    private boolean isQueueFull() {
+        return pool.getQueue().remainingCapacity() == 0;
     }
 
     private boolean hasSurplus() {

@@ -96,7 +96,7 @@ public final class TaskPoolAdapter extends SettingsAdapter {
         if (executor != null && findResizer(executor.getThreadPoolExecutor()).keepsSurplus())
             change.reportUnknown(
                     EXECUTION + ".pool.core-size",
-                    "with a queue-capacity, surplus threads end only when they are idle; lower max-size to end them sooner");
+                    "the queue is full, so surplus threads end only when they are idle; lower max-size to end them sooner");
     }
 
     @Override

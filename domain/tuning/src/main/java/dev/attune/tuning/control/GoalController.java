@@ -101,13 +101,22 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         if (model.stopAtHome(current) != current)
             return new Choice(Choice.Kind.RESTORE, home(seen), "the value is on the wrong side of the declared value");
         boolean measuring = seen.nowMillis() - state.changedMillis < timing.settleMillis || model.needsMoreData();
+        OperatingPoint from = state.baseline;
+        if (from != null
+                && !Double.isNaN(from.throughput())
+                && Double.isNaN(seen.throughput())
+                && isRelief(model, from, seen))
+            return undoUnchecked(model, state, seen).orElse(Choice.MEASURING);
         OperatingPoint before = measuring ? null : model.learn();
         if (model.hasSetPoint()) {
             SetPointPlanner planner = new SetPointPlanner(this, model, state, seen);
             return measuring ? planner.whileMeasuring() : planner.choose();
         }
         if (measuring) return Choice.MEASURING;
-        if (goal.excess(seen.metric()) > 0) return new ReliefPlanner(this, model, state, seen).choose(before);
+        ReliefPlanner relief = new ReliefPlanner(this, model, state, seen);
+        if (goal.excess(seen.metric()) > 0) return relief.choose(before);
+        Optional<Choice> undo = relief.checkWhileGoalIsMet(before);
+        if (undo.isPresent()) return undo.get();
         state.undoTo = Double.NaN;
         state.endFutileMoves();
         state.relief.endIncident(current, current != home(seen), model.isCapacity());
@@ -153,6 +162,8 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         evidence.put("goal", goal.value());
         if (model.hasSetPoint()) evidence.put(GoalStep.AIM, aim());
         if (!Double.isNaN(seen.throughput())) evidence.put(GoalStep.THROUGHPUT, seen.throughput());
+        evidence.put(GoalStep.FAILED_STEPS, (double) state.relief.failures);
+        if (state.relief.unproven != null) evidence.put(GoalStep.UNPROVEN_FROM, state.relief.unproven.value());
         if (!Double.isNaN(seen.usage())) evidence.put(PROXY, seen.usage());
         evidence.put(GoalStep.DECLARED, seen.declared());
         evidence.put(
@@ -167,23 +178,30 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         return model.predict(state.baseline == null ? seen.point() : state.baseline, to);
     }
 
-    /**
-     * Returns the step for a tick without data. Requests that hang are not measured, so a step that added capacity is undone if it
-     * cannot be checked in twice the usual time. Empty if there is no such step.
-     */
-    public Optional<GoalStep> stepWithoutData(Bytes stored, GoalObservation seen) {
+    /** Runs a tick without data. It only notes a new value of the key, and undoes a step that cannot be checked. */
+    public GoalStep stepWithoutData(Bytes stored, GoalObservation seen) {
         GoalState state = GoalState.decode(stored);
         state.observe(seen);
+        Optional<Choice> undo = undoUnchecked(new GoalModel(this, GoalState.decode(stored), seen), state, seen);
+        Proposal proposal = undo.map(
+                        each -> new Proposal(Setting.of(each.value), true, true, each.reason, new TreeMap<>()))
+                .orElseGet(() -> Proposal.none(Setting.of(seen.current()), "not evaluated"));
+        return new GoalStep(proposal, state.baseline == null ? stored : state.encode(), true, "", to -> Double.NaN);
+    }
+
+    /** Requests that hang are not measured, so a step that added capacity is undone if it cannot be checked in twice the usual time. */
+    private Optional<Choice> undoUnchecked(GoalModel model, GoalState state, GoalObservation seen) {
         OperatingPoint from = state.baseline;
         if (from == null
-                || from.value() >= seen.current()
-                || new GoalModel(this, GoalState.decode(stored), seen).hasSetPoint()
-                || goal.excess(from.metric()) <= 0
+                || !isRelief(model, from, seen)
                 || seen.nowMillis() - state.changedMillis < 2 * timing.settleMillis) return Optional.empty();
-        state.undoTo = from.value();
-        Proposal undo = new Proposal(
-                Setting.of(from.value()), true, true, "the last step cannot be checked and is undone", new TreeMap<>());
-        return Optional.of(new GoalStep(undo, state.encode(), true, "", to -> Double.NaN));
+        state.undoSteps(new ValueResult(from, 0, false), seen.nowMillis());
+        return Optional.of(new Choice(Choice.Kind.UNDO, from.value(), "the last step cannot be checked and is undone"));
+    }
+
+    /** Returns whether the key was raised from a value that missed the goal. */
+    private boolean isRelief(GoalModel model, OperatingPoint from, GoalObservation seen) {
+        return from.value() < seen.current() && !model.hasSetPoint() && goal.excess(from.metric()) > 0;
     }
 
     /** Returns the share by which moves aim at the safe side of the goal. */

@@ -198,11 +198,11 @@ final class GoalModel {
         return stop;
     }
 
-    /** Returns whether the last move can be checked only when more ticks are averaged. A clear result does not wait. */
+    /** Returns whether the last move can be checked only when more ticks are averaged. A clear gain or a loss does not wait. */
     boolean needsMoreData() {
         OperatingPoint from = state.baseline;
         if (from == null || !measuresWork() || !isAveraging()) return false;
-        return Math.abs(workChange(from, here)) < WORK_CHANGE_CLEAR;
+        return workChange(from, here) < WORK_CHANGE_CLEAR && !completesLessThan(from);
     }
 
     private boolean isAveraging() {
@@ -276,7 +276,6 @@ final class GoalModel {
             checkMetric(from, reached);
         } else if (reached && (here.value() - from.value()) * relief() > 0) {
             state.effective = true;
-            state.workElasticity = 1;
             if (relief() < 0) state.fail(from.value(), here.throughput(), seen.nowMillis());
         }
     }
@@ -290,12 +289,29 @@ final class GoalModel {
             return isClearlyCloser(one, other);
         }
         ResponseCurve curve = curve(other.value(), other.point().metric());
-        double workChange = workChange(other.point(), one.point());
-        double least = Math.max(
-                detectable(state.work.noise()), WORK_SHARE_MIN * Math.abs(curve.keyChange(other.value(), one.value())));
         double way = Math.abs(curve.metricChange(other.point().metric(), goal.value()));
         boolean closer = isClearlyCloser(one, other) && progress(one, other) > PROGRESS_MIN * way;
-        return workChange > least || (closer && one.point().throughput() > 0 && !(workChange < -least));
+        return completesMore(one.point(), other.point())
+                || (closer && one.point().throughput() > 0 && !completesLess(one.point(), other.point()));
+    }
+
+    /** Returns whether the throughput has risen since a measurement, by more than its noise and in proportion to the step. */
+    boolean completesMoreThan(OperatingPoint other) {
+        return completesMore(here, other);
+    }
+
+    private boolean completesMore(OperatingPoint one, OperatingPoint other) {
+        double step = Math.abs(curve(other.value(), other.metric()).keyChange(other.value(), one.value()));
+        return workChange(other, one) > Math.max(detectable(state.work.noise()), WORK_SHARE_MIN * step);
+    }
+
+    /** Returns whether the throughput has fallen since a measurement. Half the evidence of a gain suffices, as an undo is the safe side. */
+    boolean completesLessThan(OperatingPoint other) {
+        return completesLess(here, other);
+    }
+
+    private boolean completesLess(OperatingPoint one, OperatingPoint other) {
+        return workChange(other, one) < -detectable(state.work.noise() / 2);
     }
 
     /** A share of failures near 1 hardly moves, so a lower limit also counts as better if it has removed mostly failures. */

@@ -118,6 +118,8 @@ final class GoalState {
             forgetLimits();
             relief.endSteps();
         }
+        if (relief.unproven != null && (!(undone || own) || seen.current() <= relief.unproven.value()))
+            relief.unproven = null;
         previous = undone || !own ? Double.NaN : value;
         changedMillis = Double.isNaN(value) ? 0 : seen.changedMillis();
         value = seen.current();
@@ -148,6 +150,15 @@ final class GoalState {
         worseAbove = Double.NaN;
         conditions = null;
         workElasticity = 1;
+    }
+
+    /** Asks for the undo of the steps since {@code start}, and for a pause before the next one. */
+    void undoSteps(ValueResult start, long nowMillis) {
+        if (undoTo != start.value()) relief.failures++;
+        undoTo = start.value();
+        relief.useless = value;
+        relief.waitAt(start, nowMillis);
+        endFutileMoves();
     }
 
     void endFutileMoves() {

@@ -18,7 +18,13 @@ public record GoalStep(Proposal proposal, Bytes state, boolean restores, String 
     /** The evidence with the step of the key, below which the learned curve is linear. */
     public static final String KEY_STEP = "keyStep";
 
-    /** The evidence with the declared value. Decisions of version 1cd661d2 and earlier, which had other rules, lack it. */
+    /** The evidence with the number of steps that were undone. Decisions of version 83e399b9 and earlier, which had other rules, lack it. */
+    public static final String FAILED_STEPS = "failedSteps";
+
+    /** The evidence with the value from which the key was raised, as long as that has not completed more work. */
+    public static final String UNPROVEN_FROM = "unprovenFrom";
+
+    /** The evidence with the declared value. */
     public static final String DECLARED = "declared";
 
     /** The evidence with the throughput that was compared, which may be an average of several ticks. */
@@ -42,7 +48,7 @@ public record GoalStep(Proposal proposal, Bytes state, boolean restores, String 
     /** The evidence with the value of the metric at which a set point aims. */
     public static final String AIM = "aim";
 
-    /** Why a pool does not grow while its throughput is zero. Version ecddaee0 and earlier tried a step. */
+    /** Why a pool does not grow while its throughput is zero. */
     public static final String NO_WORK = "no work completes";
 
     /** The evidence that is 1 if the proposal undoes moves that did not help. */

@@ -1,6 +1,7 @@
 package dev.attune.tuning.control;
 
 import dev.attune.tuning.control.GoalController.Choice;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,8 @@ final class ReliefPlanner {
 
     private static final double FACTOR_MAX = 2;
 
-    /** Values that differ by less than this factor are not worth a measurement between them. */
-    private static final double GAP_MIN = 1.5;
+    /** The step after a failed one, if the throughput is noisy or a higher value was needed before. */
+    private static final double FACTOR_MEDIUM = 1.5;
 
     /** A key limits nothing while less than this share of it is in use. */
     private static final double USAGE_BINDING = 0.6;
@@ -59,6 +60,7 @@ final class ReliefPlanner {
         if (relief.atHome != null && relief.atHome.value() != home) relief.atHome = null;
         ValueResult start = relief.start;
         if (before != null && start != null && isBeyond(current, before.value())) checkStep(start, before);
+        else checkUnprovenStep();
         if (current == home) compareAtHome();
         if (model.completesNothing()) relief.comparedMillis = seen.nowMillis();
         if (!Double.isNaN(state.undoTo)) return undo();
@@ -67,14 +69,76 @@ final class ReliefPlanner {
         if (goal.distance(seen.metric()) < RECOVERING * goal.distance(seen.metricBefore()))
             return Choice.stay("the metric is recovering");
         ValueResult waiting = relief.waiting;
-        if (waiting != null && (model.hasChangedSince(waiting) || isRetryDue(relief.waitingSinceMillis))) {
+        if (waiting != null && mayRetry(waiting)) {
             if (model.hasChangedSince(waiting)) state.workElasticity = 1;
-            relief.stopWaiting();
+            if (model.hasChangedSince(waiting) || isRetryDue(relief.waitingSinceMillis)) relief.stopWaiting();
         }
         return step();
     }
 
+    /**
+     * Checks a step of a capacity although the goal is met, and returns its undo if it has failed. A queue also empties into more
+     * threads that complete less.
+     */
+    Optional<Choice> checkWhileGoalIsMet(@Nullable OperatingPoint before) {
+        if (!model.measuresWork()) return Optional.empty();
+        ValueResult start = relief.start;
+        if (before != null && start != null && isBeyond(current, before.value())) {
+            // If the added capacity is idle, it is the load that has fallen.
+            boolean idle = seen.usage() <= StrictMath.sqrt(start.value() * current);
+            if (idle || !model.completesLessThan(start.point())) keepStep(start);
+            else failStep(start);
+        }
+        return state.undoTo < current ? Optional.of(undo()) : Optional.empty();
+    }
+
+    /** The work that a pool completes shows its capacity only while the goal is missed. */
+    private void checkUnprovenStep() {
+        ValueResult start = relief.unproven;
+        if (start == null || isBrief()) return;
+        // The windows at the start and the end of a lock have little work at any size.
+        long steadyMillis = seen.nowMillis() - Math.max(state.missedSinceMillis, relief.comparedMillis);
+        if (model.completesMoreThan(start.point())) keepStep(start);
+        else if (model.completesLessThan(start.point())
+                && !model.completesNothing()
+                && steadyMillis >= controller.timing().settleMillis()) failStep(start);
+    }
+
+    private void keepStep(ValueResult start) {
+        state.effective = true;
+        relief.helped = true;
+        state.endFutileMoves();
+        if (!model.measuresWork()) return;
+        ValueResult proven = relief.unproven == null ? start : relief.unproven;
+        boolean proves = model.completesMoreThan(proven.point());
+        relief.unproven = proves ? null : proven;
+        state.workElasticity = proves ? 1 : 0;
+        if (proves) relief.failures = 0;
+    }
+
+    private void failStep(ValueResult start) {
+        if (model.measuresWork()) state.workElasticity = 0;
+        // Spare capacity does no harm, but a lowered limit holds work back, so it must prove itself again.
+        relief.helped &= model.isCapacity();
+        ValueResult back = relief.unproven == null ? start : relief.unproven;
+        state.undoSteps(back, seen.nowMillis());
+        if (isBeyond(back.value(), home)) return;
+        state.undoTo = home;
+        relief.left = here;
+    }
+
+    /** A brief miss does not show what a pool can carry. After an undo, it first works off what the step left, unless it has got faster. */
+    private boolean mayRetry(ValueResult waiting) {
+        if (!model.isCapacity()) return true;
+        long pause = seen.nowMillis() - state.changedMillis;
+        return !isBrief()
+                && (pause >= 2 * controller.timing().settleMillis() || model.completesMoreThan(waiting.point()));
+    }
+
     private Choice step() {
+        ValueResult unproven = relief.unproven;
+        if (unproven != null && !model.completesNothing() && model.completesLessThan(unproven.point()))
+            return Choice.MEASURING;
         if (model.relief() > 0 && (!seen.binding() || seen.usage() < USAGE_BINDING * current))
             return giveUp("the key is not the bottleneck");
         // More connections or threads would only block as well, and stay blocked after the step is undone.
@@ -89,26 +153,23 @@ final class ReliefPlanner {
         return new Choice(Choice.Kind.RELIEVE, to, "the goal is missed");
     }
 
-    /** Stays short of a value that was no better. The peak of the throughput may be halfway there. */
     private double chooseValue() {
         if (isBeyond(home, current)) return home;
-        if (Double.isNaN(relief.useless)) return move(chooseFactor());
-        double gap = relief.useless / current;
-        if (!model.measuresWork() || !(gap > GAP_MIN)) return current;
-        double to = move(StrictMath.sqrt(Math.min(gap, FACTOR_MAX)));
-        return to == relief.useless ? current : to;
+        return Double.isNaN(relief.useless) ? move(chooseFactor()) : current;
     }
 
     /** Returns the factor by which the model expects to meet the goal. */
     private double chooseFactor() {
-        if (state.futileMoves > 0 || (here.growing() && relief.failures > 0)) return FACTOR_MAX;
+        if (!model.measuresWork() && (state.futileMoves > 0 || (here.growing() && relief.failures > 0)))
+            return FACTOR_MAX;
         if (!model.knowsDirection()) return FACTOR_MIN;
         if (model.limitsFailures()) {
             // Halfway between the usual share and the goal, both a recovery and a further decline show in the metric.
             double aim = (goal.value() + (Double.isNaN(relief.usual) ? 0 : relief.usual)) / 2;
             return Math.min(FACTOR_MAX, (1 - aim) / Math.max(0, 1 - seen.metric()));
         }
-        if (model.measuresWork() && state.workElasticity <= 0) return state.work.isNoisy() ? GAP_MIN : FACTOR_MIN;
+        if (model.measuresWork() && state.workElasticity <= 0)
+            return state.work.isNoisy() || isBeyond(relief.metValue, current) ? FACTOR_MEDIUM : FACTOR_MIN;
         ResponseCurve curve = model.curve(current, seen.metric());
         double change = curve.metricChange(seen.metric(), controller.aim()) / curve.elasticity() / goal.share();
         return Math.max(FACTOR_MIN, Math.min(FACTOR_MAX, StrictMath.exp(Math.abs(change))));
@@ -118,27 +179,12 @@ final class ReliefPlanner {
     private void checkStep(ValueResult start, OperatingPoint before) {
         boolean helped = model.isBetter(here, start)
                 || model.isBetter(here, new ValueResult(before, start.drift(), start.growing()));
-        if (model.measuresWork()) state.workElasticity = helped ? 1 : 0;
         if (helped) {
-            state.effective = true;
-            relief.helped = true;
-            state.endFutileMoves();
+            keepStep(start);
             return;
         }
         state.futileMoves++;
-        if (mayStillHelp(start)) return;
-        state.endFutileMoves();
-        relief.failures++;
-        relief.useless = current;
-        // Spare capacity does no harm, but a lowered limit holds work back, so it must prove itself again.
-        relief.helped &= model.isCapacity();
-        if (isBeyond(start.value(), home)) {
-            state.undoTo = start.value();
-            waitAt(start);
-        } else {
-            state.undoTo = home;
-            relief.left = here;
-        }
+        if (!mayStillHelp(start)) failStep(start);
     }
 
     /** A backlog still grows after a step that is too small. Without a stated direction, the first step must help at once. */
@@ -162,11 +208,13 @@ final class ReliefPlanner {
             state.undoTo = left.value();
             relief.helped = true;
             relief.comparedMillis = seen.nowMillis();
-            waitAt(left);
+            relief.waitAt(left, seen.nowMillis());
             return;
         }
-        waitAt(here);
-        if (!model.measuresWork() || left.value() != relief.useless) relief.useless = home;
+        // For a pool, the pause started with the undo.
+        boolean paused = model.measuresWork() && relief.waiting != null && left.value() == relief.useless;
+        relief.waitAt(here, paused ? relief.waitingSinceMillis : seen.nowMillis());
+        relief.useless = home;
         if (model.statesDirection()) return;
         // The other direction is tried only if the metric got worse with the step, and better again without it.
         boolean reverses = model.isClearlyCloser(here, left);
@@ -212,16 +260,13 @@ final class ReliefPlanner {
         return goal.isHard() && state.effective;
     }
 
-    private void waitAt(ValueResult best) {
-        relief.waiting = best;
-        relief.waitingSinceMillis = seen.nowMillis();
-    }
-
     /** A recovery downstream may change no measurement at the current value, so only another step can find it. */
     private boolean isRetryDue(long sinceMillis) {
         GoalController.Timing timing = controller.timing();
         boolean soon = isBeyond(relief.metValue, current);
         long backoff = (long) ((soon ? RETRY_SHARE_SOON : RETRY_SHARE) * (sinceMillis - state.missedSinceMillis));
+        // A pool near its limit misses its goal in many short incidents, so its pause grows with the failures too.
+        if (!soon && model.measuresWork()) backoff = Math.max(backoff, relief.failures * timing.calmMillis());
         long least = Math.max(soon ? 0 : timing.calmMillis(), 2 * timing.settleMillis());
         return seen.nowMillis() - sinceMillis >= Math.max(least, Math.min(timing.probeMillis(), backoff));
     }

@@ -20,10 +20,13 @@ final class ReliefState {
 
     long waitingSinceMillis;
 
+    /** The result from which a step started that has met the goal or come closer, but has not completed more work yet; else null. */
+    @Nullable ValueResult unproven;
+
     /** The nearest value beyond the best one that was no better. */
     double useless = Double.NaN;
 
-    /** How often steps were undone since the goal was last met. */
+    /** How often steps were undone since the goal was last met. For a capacity, they count until the pause after them has ended. */
     int failures;
 
     /** When the declared value last turned out to be worse, or no value could have done better. */
@@ -62,9 +65,12 @@ final class ReliefState {
      */
     void endIncident(double value, boolean away, boolean capacity) {
         if (!away || !capacity) atHome = null;
-        metValue = value;
+        metValue = unproven == null ? value : unproven.value();
         helped = away;
-        endSteps();
+        start = null;
+        left = null;
+        // The next miss must not repeat a step that has just failed.
+        if (!capacity || failures == 0) endSteps();
     }
 
     void endSteps() {
@@ -72,6 +78,11 @@ final class ReliefState {
         left = null;
         failures = 0;
         stopWaiting();
+    }
+
+    void waitAt(ValueResult best, long nowMillis) {
+        waiting = best;
+        waitingSinceMillis = nowMillis;
     }
 
     void stopWaiting() {
@@ -98,6 +109,7 @@ final class ReliefState {
         GoalState.writeNumber(out, metValue);
         GoalState.writeNumber(out, usual);
         GoalState.writeNumber(out, drift);
+        if (unproven != null) ValueResult.write(out, unproven);
     }
 
     void read(Decoder in) {
@@ -118,5 +130,6 @@ final class ReliefState {
         metValue = GoalState.readNumber(in);
         usual = GoalState.readNumber(in);
         drift = GoalState.readNumber(in);
+        if (in.remaining() > 0) unproven = ValueResult.read(in);
     }
 }

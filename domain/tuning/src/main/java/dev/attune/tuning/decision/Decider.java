@@ -17,7 +17,6 @@ import dev.attune.tuning.guard.RefusalReason;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -51,17 +50,19 @@ public record Decider(
         // New instances count towards the total before they report anything.
         if (known.refusal() == null && tick.current().number() > tick.ceiling())
             return overTotal(tick, memory, now, known.passed());
+        Memory noted = now;
         if (known.refusal() == null && standing.refusal() == RefusalReason.NO_DATA) {
             boolean returns = tick.signals().containsKey(Tick.FALLBACK);
             if (!returns && controller instanceof GoalController goal) {
-                Optional<GoalStep> undo = goal.stepWithoutData(now.goal(), observe(tick, now));
-                if (undo.isPresent()) return applyStep(undo.get(), tick, memory, now, known.passed());
+                GoalStep blind = goal.stepWithoutData(now.goal(), observe(tick, now));
+                if (blind.proposal().change()) return applyStep(blind, tick, memory, now, known.passed());
+                noted = now.withGoal(blind.state());
             }
             Proposal fallback = fallback(tick, now);
             ChangeKind kind = returns ? ChangeKind.RESTORE : ChangeKind.ADJUSTMENT;
             if (fallback.change()) return submit(tick, memory, now, now.threshold(), fallback, kind, known.passed());
         }
-        if (standing.refusal() != null) return refused(tick, memory, now, none(tick, "not evaluated"), standing);
+        if (standing.refusal() != null) return refused(tick, memory, noted, none(tick, "not evaluated"), standing);
         if (tick.acknowledged() < ACKNOWLEDGED_MIN) {
             GuardOutcome waiting = new GuardOutcome(
                     RefusalReason.UNACKNOWLEDGED,

@@ -138,7 +138,10 @@ public final class Explanation {
                 + number(decision.tick().value("metric"))
                 + unit
                 + describeThroughput(evidence)
-                + (evidence.getOrDefault(GoalStep.MISSED_SECONDS, 0.0) > 0 ? "; the goal is still missed." : ".");
+                + (evidence.getOrDefault(GoalStep.MISSED_SECONDS, 0.0) > 0 ? "; the goal is still missed" : "")
+                + (evidence.containsKey(GoalStep.UNPROVEN_FROM) && !evidence.containsKey(GoalStep.UNDOES)
+                        ? "; the load was too low to show a gain, so the next overload checks the step again."
+                        : ".");
     }
 
     /** Returns the query of a goal's metric; empty if the metric combines several. */

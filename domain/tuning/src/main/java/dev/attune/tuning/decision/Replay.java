@@ -37,10 +37,9 @@ public final class Replay {
         if (holds(decider, record)) return Optional.of(true);
         String marker = decider.controller() instanceof ThresholdController
                 ? ThresholdController.PHASE_SECONDS
-                : GoalStep.DECLARED;
+                : GoalStep.FAILED_STEPS;
         boolean earlierRules =
-                !RecordedDecision.read(record).proposal().evidence().containsKey(marker)
-                        || of(decider, record).proposal().reason().contains(GoalStep.NO_WORK);
+                !RecordedDecision.read(record).proposal().evidence().containsKey(marker);
         return earlierRules ? Optional.empty() : Optional.of(false);
     }
 }

@@ -41,7 +41,7 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
         if (!before.isMissing()) signals.put(Tick.BEFORE, before);
         Expression completed = method.throughput();
         if (completed == null) return;
-        double throughput = completed.evaluate(usual, facts).value()
+        double throughput = completed.evaluate(usual.betweenReports(), facts).value()
                 / Math.max(1, usual.instanceIds().size());
         if (Double.isFinite(throughput)) signals.put(Tick.THROUGHPUT, new Evaluation(throughput, "", List.of()));
     }

@@ -42,7 +42,12 @@ enum Preset {
             case CONNECTION_POOL -> connectionPool(spec, steps);
             case WEB_THREADS -> webThreads(spec, steps);
             case EXECUTOR ->
-                threadPool(spec, steps, "spring.task.execution.pool.core-size", "executor", "completed_total");
+                threadPool(
+                        spec,
+                        steps,
+                        "spring.task.execution.pool.core-size",
+                        "executor",
+                        "adapter_executor_completed_total");
             case CACHE_SIZE -> cacheSize(spec, steps);
             case FLAG_OFF -> flagOff(spec, steps);
             case DEBUG_LOGGING -> debugLogging(spec, steps);
@@ -63,13 +68,13 @@ enum Preset {
                                 "helps", "higher",
                                 "proxy", "max(hikaricp_connections_active" + pool + ", " + time(steps, 3) + ")",
                                 "throughput", "rate(hikaricp_connections_usage_seconds" + pool + ", " + window + ")"),
-                "limits", map("tick", tick(steps)));
+                "limits", poolLimits(steps));
     }
 
     private static Map<String, Object> webThreads(Fields spec, Steps steps) {
         return spec.word("server", WebServer.values(), WebServer.TOMCAT) == WebServer.TOMCAT
-                ? threadPool(spec, steps, "server.tomcat.threads.max", "tomcat", "requests_total")
-                : threadPool(spec, steps, "server.jetty.threads.max", "jetty", "");
+                ? threadPool(spec, steps, "server.tomcat.threads.max", "tomcat", "adapter_tomcat_requests_total")
+                : threadPool(spec, steps, "server.jetty.threads.max", "jetty", REQUESTS);
     }
 
     private static Map<String, Object> threadPool(
@@ -84,9 +89,15 @@ enum Preset {
                 "helps",
                 "higher",
                 "proxy",
-                "max(" + prefix + "active, " + window + ")");
-        if (!counter.isEmpty()) goal.put("throughput", "rate(" + prefix + counter + ", " + window + ")");
-        return map("key", key, "range", range(spec), "goal", goal, "limits", map("tick", tick(steps)));
+                "max(" + prefix + "active, " + window + ")",
+                "throughput",
+                "rate(" + counter + ", " + window + ")");
+        return map("key", key, "range", range(spec), "goal", goal, "limits", poolLimits(steps));
+    }
+
+    /** One late report leaves a step of these short windows empty. That distorts neither a mean nor the throughput. */
+    private static Map<String, Object> poolLimits(Steps steps) {
+        return map("tick", tick(steps), "minCoverage", "50%");
     }
 
     private static Map<String, Object> cacheSize(Fields spec, Steps steps) {

@@ -133,6 +133,7 @@ public record TuningPolicy(
                     .anyMatch(function -> Expression.calls(each.text(), function))) selectors.addAll(LOG_SELECTORS);
         }
         for (GuardSpec guard : guards) selectors.addAll(guard.selectors());
+        for (String key : keys) selectors.addAll(new SizeUsage(this, key).selectors());
         return selectors;
     }
 
@@ -271,8 +272,11 @@ public record TuningPolicy(
 
     /** Returns a sentence for each metric or label that the policy reads and no instance sends. */
     public List<String> findUnsentMetrics(SentMetrics sent) {
+        // A preset also works without its throughput, which for Jetty only Actuator reports.
+        Expression optional = method instanceof Method.ByGoal goal && goal.preset() ? goal.throughput() : null;
         return Stream.concat(
                         expressions().stream()
+                                .filter(each -> !each.equals(optional))
                                 .flatMap(each -> each.selectors().stream())
                                 .map(sent::findProblem),
                         guards.stream().map(each -> GuardMetrics.findProblem(each, sent)))

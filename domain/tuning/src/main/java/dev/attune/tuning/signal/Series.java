@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** One stored time series. Tracks which steps have samples, and how long a value stays valid. */
 abstract class Series {
     private static final int GAPS = 5;
+    private static final int STEP_ENDS = 16;
     private static final int VALID_STEPS_MIN = 3;
     private static final long VALID_MILLIS_MAX = 300_000;
 
@@ -20,6 +21,8 @@ abstract class Series {
     boolean needed;
 
     private final long[] gaps = new long[GAPS];
+    // The time of the last sample in each of the newest steps, by step modulo the length.
+    private final long[] stepEnds = new long[STEP_ENDS];
     private int gapCount;
     private long firstAtMillis = Long.MIN_VALUE;
     private long lastAtMillis = Long.MIN_VALUE;
@@ -49,6 +52,7 @@ abstract class Series {
             if (lastAtMillis != Long.MIN_VALUE) gaps[gapCount++ % GAPS] = sample.atMillis() - lastAtMillis;
             lastAtMillis = sample.atMillis();
             lastStep = step;
+            stepEnds[Math.floorMod(step, STEP_ENDS)] = lastAtMillis;
         }
         endedStep = Long.MAX_VALUE;
         return SampleOutcome.KEPT;
@@ -119,6 +123,16 @@ abstract class Series {
 
     final long lastAtMillis() {
         return lastAtMillis;
+    }
+
+    /** Returns the time of the last sample in the steps {@code first..last}; 0 without one, or if they are not among the newest. */
+    final long findLastSampleMillis(long first, long last) {
+        if (first <= lastStep - STEP_ENDS) return 0;
+        for (long step = Math.min(last, lastStep); step >= first; step--) {
+            long millis = stepEnds[Math.floorMod(step, STEP_ENDS)];
+            if (millis >= step * steps.millis()) return millis;
+        }
+        return 0;
     }
 
     /** Returns the usual interval between samples: the median of the last few. */

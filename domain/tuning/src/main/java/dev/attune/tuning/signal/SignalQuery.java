@@ -21,6 +21,7 @@ import java.util.stream.DoubleStream;
  */
 public final class SignalQuery {
     private static final double EWMA_HALF_LIVES = 5;
+    private static final int REPORT_GAP_STEPS_MAX = 6;
     static final Set<String> LOG_METRICS = Set.of("log_lines_total", "log_template_total", "log_new_error_templates");
 
     private final SignalStore store;
@@ -29,8 +30,15 @@ public final class SignalQuery {
     private final long nowMillis;
     private final Steps steps;
     private final long last;
+    private final boolean betweenReports;
 
     public SignalQuery(SignalStore store, ConnectedInstances fleet, Quality quality, long nowMillis) {
+        this(store, fleet, quality, nowMillis, false);
+    }
+
+    private SignalQuery(
+            SignalStore store, ConnectedInstances fleet, Quality quality, long nowMillis, boolean betweenReports) {
+        this.betweenReports = betweenReports;
         this.store = store;
         this.fleet = fleet;
         this.quality = quality;
@@ -44,6 +52,14 @@ public final class SignalQuery {
         SortedMap<String, ComparisonSide> alone = new TreeMap<>();
         alone.put(instance, fleet.cohort(instance));
         return new SignalQuery(store, new ConnectedInstances(alone), new Quality(quality.coverageMin(), 1), nowMillis);
+    }
+
+    /**
+     * Returns this query with rates over the time that an instance's reports span, instead of the window's length. A short window may
+     * hold one report more or less than usual, which would look like a change of the rate. Derived queries do not inherit this.
+     */
+    public SignalQuery betweenReports() {
+        return new SignalQuery(store, fleet, quality, nowMillis, true);
     }
 
     /** Throws if the queries have exceeded the limit of {@link SignalStore#runLimited}. */
@@ -436,13 +452,31 @@ public final class SignalQuery {
 
         double rate() {
             long count = last - first + 1;
+            Map<String, Long> spans = betweenReports ? measureSpans() : Map.of();
             double total = 0;
             for (Series series : used) {
                 long from = Math.max(first, series.oldestRetainedStep());
-                double scale = (double) count / Math.max(1, last - from + 1);
+                long span = spans.getOrDefault(series.id.instance(), (last - from + 1) * steps.millis());
+                double scale = (double) (count * steps.millis()) / Math.max(1, span);
                 for (long step = from; step <= last; step++) total += scale * zeroIfNone(series.value(step));
             }
             return total / (count * (steps.millis() / 1000.0));
+        }
+
+        /** Returns the time from each instance's last report before the window to its last one in it, where both are known. */
+        private Map<String, Long> measureSpans() {
+            Map<String, Long> starts = new TreeMap<>();
+            Map<String, Long> spans = new TreeMap<>();
+            for (Series series : used) {
+                long start = series.findLastSampleMillis(first - REPORT_GAP_STEPS_MAX, first - 1);
+                if (start > 0) starts.merge(series.id.instance(), start, Math::max);
+            }
+            for (Series series : used) {
+                Long start = starts.get(series.id.instance());
+                long end = series.findLastSampleMillis(first, last);
+                if (start != null && end > 0) spans.merge(series.id.instance(), end - start, Math::max);
+            }
+            return spans;
         }
 
         /** Returns the mean of a gauge, or else the increase in the window. */

@@ -46,7 +46,9 @@ public record Scenario(
         // The limit falls when the throttling is almost over.
         RATE_LIMIT_SHORT_INCIDENTS(false),
         BACKLOG_WITH_THROUGHPUT(true),
-        BACKLOG_STUCK_WITH_THROUGHPUT(true);
+        BACKLOG_STUCK_WITH_THROUGHPUT(true),
+        // The declared size is the best one, and every trial costs responses.
+        CONTENTION(false);
 
         /** Whether the policy is expected to come near the best fixed value. */
         final boolean improves;
@@ -88,7 +90,16 @@ public record Scenario(
             case CACHE_GOAL_OUT_OF_REACH -> scannedCache(random, seed);
             case CACHE_PRESET -> cache(random, seed, "preset: cache-size");
             case CACHE_GOAL -> cache(random, seed, HITS);
+            case CONTENTION -> contention(random, seed);
         };
+    }
+
+    /** An executor runs at 80 to 90% of its capacity, with a burst of 30 seconds every 6 to 15 minutes. */
+    private static Scenario contention(Noise random, long seed) {
+        double usual = between(random, 3.2, 3.6);
+        int period = (int) between(random, 360, 900);
+        IntToDoubleFunction load = second -> second % period >= period - 30 ? 4.4 : usual;
+        return new Scenario("preset: executor", 4, 4, 16, 16, 0, () -> ServiceModel.executor(new Noise(seed), load, 4));
     }
 
     private static Scenario peaks(Noise random, long seed, double peak) {

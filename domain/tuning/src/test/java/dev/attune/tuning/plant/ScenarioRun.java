@@ -11,6 +11,7 @@ import dev.attune.tuning.guard.GuardFacts;
 import dev.attune.tuning.policy.PolicyInputs;
 import dev.attune.tuning.policy.TuningPolicy;
 import dev.attune.tuning.signal.ConnectedInstances;
+import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.SignalStore;
@@ -42,14 +43,23 @@ public record ScenarioRun(double ofDeclared, double ofBest, double recoverySecon
 
     /** Returns the decisions that changed the key. */
     static List<Change> listChanges(Scenario scenario) {
+        return listChanges(scenario, 0, 0);
+    }
+
+    /** @param reports the {@link UnevenReports} per step; 0 for one at the start of each step */
+    static List<Change> listChanges(Scenario scenario, long seed, int reports) {
         List<Change> changes = new ArrayList<>();
-        runTuned(scenario, changes);
+        runTuned(scenario, seed, reports, changes);
         return changes;
     }
 
     static ScenarioRun of(Scenario scenario) {
+        return of(scenario, 0, 0);
+    }
+
+    static ScenarioRun of(Scenario scenario, long seed, int reports) {
         List<Change> changes = new ArrayList<>();
-        return compare(scenario, runTuned(scenario, changes), changes, 0, STEPS);
+        return compare(scenario, runTuned(scenario, seed, reports, changes), changes, 0, STEPS);
     }
 
     /** Compares the good responses of each step with those of fixed values, in the steps {@code from <= step < to}. */
@@ -93,7 +103,8 @@ public record ScenarioRun(double ofDeclared, double ofBest, double recoverySecon
                 .toArray();
     }
 
-    private static double[] runTuned(Scenario scenario, List<Change> changes) {
+    private static double[] runTuned(Scenario scenario, long seed, int reports, List<Change> changes) {
+        UnevenReports uneven = reports == 0 ? null : new UnevenReports(seed, reports);
         TuningPolicy policy =
                 (TuningPolicy) PoolFleet.READER.read(scenario.policyText()).get(0);
         SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
@@ -107,8 +118,10 @@ public record ScenarioRun(double ofDeclared, double ofBest, double recoverySecon
         for (int step = 0; step < STEPS; step++) {
             int second = step * ServiceModel.STEP_SECONDS;
             long begin = START_MILLIS + second * 1_000L;
-            good[step] = model.step(
-                    second, value.number(), new ServiceModel.Report(begin, each -> store.offer("orders", each, begin)));
+            List<Sample> samples = new ArrayList<>();
+            good[step] = model.step(second, value.number(), new ServiceModel.Report(begin, samples::add));
+            for (Sample each : uneven == null ? samples : uneven.deliver(begin, samples))
+                store.offer("orders", each, each.atMillis());
             long now = begin + ServiceModel.STEP_SECONDS * 1_000L;
             if (now % decider.tickMillis() != 0) continue;
             SignalQuery query = new SignalQuery(

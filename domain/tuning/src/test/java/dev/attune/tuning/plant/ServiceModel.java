@@ -2,9 +2,12 @@ package dev.attune.tuning.plant;
 
 import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SeriesId;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 
@@ -81,6 +84,35 @@ public interface ServiceModel {
                 report.time("hikaricp_connections_acquire_seconds", id, Map.of(), wait, requests);
                 report.time("hikaricp_connections_usage_seconds", id, Map.of(), query, noise.poisson(served[i]));
                 report.gauge("hikaricp_connections_active", id, active[i]);
+            }
+            return good;
+        };
+    }
+
+    /**
+     * An executor whose tasks slow each other down, so that {@code best} threads complete the most: one task a second each. A response
+     * is good within eight seconds. All instances get the same requests, so the metrics are as noisy as those of one.
+     */
+    static ServiceModel executor(Noise noise, IntToDoubleFunction load, int best) {
+        Queue<Double> arrivals = new ArrayDeque<>();
+        Queue<Double> ends = new PriorityQueue<>();
+        return (second, threads, report) -> {
+            double good = 0;
+            double completed = 0;
+            for (int tenth = 0; tenth < 10 * STEP_SECONDS; tenth++) {
+                double now = second + tenth / 10.0;
+                for (int i = noise.poisson(load.applyAsDouble(second) / 10); i > 0; i--) arrivals.add(now);
+                for (; !ends.isEmpty() && ends.element() < now + 0.05; completed++) ends.remove();
+                while (ends.size() < threads && !arrivals.isEmpty()) {
+                    double end = now + 0.5 * (1 + StrictMath.pow((ends.size() + 1.0) / best, 2));
+                    if (end - arrivals.remove() <= 8) good++;
+                    ends.add(end);
+                }
+            }
+            for (String id : IDS) {
+                report.gauge("adapter_executor_waiting", id, arrivals.size());
+                report.gauge("adapter_executor_active", id, ends.size());
+                report.count("adapter_executor_completed_total", id, completed);
             }
             return good;
         };

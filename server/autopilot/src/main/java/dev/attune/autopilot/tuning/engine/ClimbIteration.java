@@ -100,7 +100,7 @@ final class ClimbIteration {
             trial(moving, rollout(services, policy.id(), moving));
             return;
         }
-        if (!guardInputs.due()) return;
+        if (!guardInputs.due() || new DecreaseCheck(services, at, now).conclude(leadership)) return;
         Optional<TargetFile> target = target();
         Optional<List<Setting>> current = target.flatMap(this::current);
         if (current.isEmpty()) return;

@@ -159,7 +159,9 @@ final class ClimbWriter {
     }
 
     private void settle(PolicyState.Moving moving, boolean won, RolloutEnd end, long now) {
-        PolicyState next = at.state().moving(null);
+        PolicyState next = end.committed()
+                ? at.state().moving(null).changed(at.key(), moving.from(), moving.to(), now)
+                : at.state().moving(null).changed(at.key(), moving.to(), moving.from(), now);
         List<Long> decisions = List.of(won ? at.state().number() : moving.decision());
         OutcomeEntry.What what = end.committed() ? OutcomeEntry.What.KEPT : OutcomeEntry.What.REVERTED;
         if (won && end.committed()) {

@@ -190,7 +190,11 @@ final class DecisionWriter {
                 refusal == null ? "" : refusal.name(),
                 due.tick().current().text(),
                 decision.guards().to().text(),
-                Explanation.sentence(decision) + describeUnreached(due),
+                Explanation.sentence(decision)
+                        + describeUnreached(due)
+                        + (decision.after().tripped().isEmpty()
+                                ? ""
+                                : PolicyChanges.describeResume(at.policy().id())),
                 decision.measuresGoal()
                         ? health.plusGoalTime(due.tick().elapsedMillis(), decision.meetsGoal())
                         : health);
@@ -295,10 +299,13 @@ final class DecisionWriter {
     private void settled(PolicyState.Moving moving, RolloutEnd end, HoldOut.@Nullable Shown shown, long now) {
         PolicyState next = at.state().moving(null);
         if (end.committed()) {
-            next = next.expecting(moving.to()).trip(at.notInEffect());
+            next = next.expecting(moving.to())
+                    .changed(at.key(), moving.from(), moving.to(), now)
+                    .trip(at.notInEffect());
             if (shown == null || shown.known()) next = next.withLastGood(moving.to());
         } else {
-            next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now);
+            next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now)
+                    .changed(at.key(), moving.to(), moving.from(), now);
             services.metrics().reverted(at.policy().id());
         }
         String sentence = "Rollout " + moving.rollout() + " ended: " + end.words()

@@ -150,6 +150,7 @@ final class DeclaredValueRestorer {
                 .put(
                         TuneKeys.state(id),
                         state.expecting(change.to())
+                                .changed(change.key(), change.from(), change.to(), now)
                                 .withLastGood(change.to())
                                 .verifying(null)
                                 .asking(null)

@@ -99,14 +99,12 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
             if (other.application().equals(view.application())) inFlight++;
         }
         boolean full = inEnvironment >= view.rules().tuning().changesInProgress();
+        String busy = urgent ? "" : services.describeLock(at, rollout);
+        if (busy.isEmpty() && !urgent && rollout == 0) busy = new DecreaseCheck(services, at, nowMillis).describeWait();
         return GuardFacts.none(nowMillis)
                 .withOverrides(snapshot.killed(policy.id(), nowMillis), pinned, frozen)
                 .binding(binding)
-                .withConcurrentChanges(
-                        urgent ? "" : services.describeLock(at, rollout),
-                        "",
-                        inFlight,
-                        full ? GuardFacts.ENVIRONMENT_FULL : 0)
+                .withConcurrentChanges(busy, "", inFlight, full ? GuardFacts.ENVIRONMENT_FULL : 0)
                 .budgets(at.applicationBudget(nowMillis), at.environmentBudget(nowMillis));
     }
 

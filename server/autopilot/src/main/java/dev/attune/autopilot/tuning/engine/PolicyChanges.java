@@ -148,8 +148,9 @@ public final class PolicyChanges {
         Operation declared = rememberDeclared(change, List.of(change.to()));
         DecisionEntry.Effect effect =
                 new DecisionEntry.Effect(plan.moves().get(0).after(), 0);
-        TransactionBuilder transaction =
-                begin(change, next.expecting(change.to())).write(declared);
+        TransactionBuilder transaction = begin(
+                        change, next.expecting(change.to()).changed(change.key(), change.from(), change.to(), now))
+                .write(declared);
 
         record.add(transaction, effect);
         run(transaction.release(plan));
@@ -203,9 +204,14 @@ public final class PolicyChanges {
             alert(
                     transaction,
                     TuningAlert.Kind.TRIP,
-                    "The policy only recommends, as " + next.tripped() + ". To continue, run attune tune resume "
-                            + at.policy().id() + ".");
+                    "The policy only recommends, as " + next.tripped() + "."
+                            + describeResume(at.policy().id()));
         return transaction.when(at.snapshot().unchanged(key)).put(key, next.encode());
+    }
+
+    /** Returns the sentence, after a space, that says how a stopped policy continues. */
+    static String describeResume(PolicyId id) {
+        return " To continue, run attune tune resume " + id + ".";
     }
 
     /** Notifies people when the transaction commits. */

@@ -71,7 +71,7 @@ final class PolicyIteration {
             writer.settle(moving, now);
             return;
         }
-        if (!guardInputs.due()) return;
+        if (!guardInputs.due() || new DecreaseCheck(services, at, now).conclude(leadership)) return;
         Optional<TargetFile> found = TargetFile.find(services.cachedPolicies(), at.view(), policy.target());
         Optional<Setting> current = found.flatMap(file -> file.setting(policy.key()));
         if (current.isEmpty()) return;

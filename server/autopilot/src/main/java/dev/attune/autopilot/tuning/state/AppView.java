@@ -95,6 +95,16 @@ public record AppView(
         return ids;
     }
 
+    /** Returns the instances that run this release of a file, unless another source overrides the key there. */
+    public List<String> listUsing(Coordinate file, long release, String key) {
+        List<String> ids = listRunning(file, release);
+        for (InstanceRecord each : instances)
+            if (findStatus(each, file, key)
+                    .filter(status -> status.effect() == KeyStatus.Effect.OVERRIDDEN)
+                    .isPresent()) ids.remove(each.spec().id());
+        return ids;
+    }
+
     /** Returns the reason of the environment's active freeze; empty if there is none. */
     public String frozen(long nowMillis) {
         for (EnvironmentSettings.Freeze each : rules.freezes())
@@ -141,12 +151,7 @@ public record AppView(
     public String notInEffect(Coordinate file, String key, boolean mustBeRead) {
         List<KeyStatus> reports = new ArrayList<>();
         for (InstanceRecord each : instances) {
-            InstanceRecord.State state = each.states().get(file.file());
-            KeyReport keys = state == null || !follows(each, file) ? null : state.keys();
-            if (keys == null) continue;
-            keys.all().stream()
-                    .filter(status -> status.key().equals(key))
-                    .findFirst()
+            findStatus(each, file, key)
                     .filter(status -> switch (status.effect()) {
                         case RESTART_REQUIRED, OVERRIDDEN, FAILED -> true;
                         case NOT_READ -> mustBeRead;
@@ -157,6 +162,13 @@ public record AppView(
         if (reports.size() * 2 <= countSubscribers(file)) return "";
         return reports.size() + " of " + countSubscribers(file) + " instances do not apply " + key + " ("
                 + reports.get(0).effect().label() + ")";
+    }
+
+    private Optional<KeyStatus> findStatus(InstanceRecord instance, Coordinate file, String key) {
+        InstanceRecord.State state = instance.states().get(file.file());
+        KeyReport keys = state == null || !follows(instance, file) ? null : state.keys();
+        if (keys == null) return Optional.empty();
+        return keys.all().stream().filter(status -> status.key().equals(key)).findFirst();
     }
 
     private boolean follows(InstanceRecord instance, Coordinate file) {

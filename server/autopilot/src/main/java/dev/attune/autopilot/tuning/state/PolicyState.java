@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param moving the change that is being rolled out
  * @param asked the change that awaits approval
  * @param last the result of the newest decision
+ * @param decrease the last change, if it lowered the key and the instances are not known to have followed
  */
 public record PolicyState(
         long number,
@@ -36,7 +37,8 @@ public record PolicyState(
         @Nullable Verifying verifying,
         @Nullable Moving moving,
         @Nullable Asked asked,
-        DecisionEntry.@Nullable Said last) {
+        DecisionEntry.@Nullable Said last,
+        @Nullable Decrease decrease) {
     private static final int WATCHED_MAX = 32;
     /** The prefix of a hill climbing memory. It is unambiguous, because Base64 contains no spaces. */
     private static final String CLIMB = "climb ";
@@ -81,6 +83,9 @@ public record PolicyState(
         }
     }
 
+    /** A change to a lower number. */
+    public record Decrease(String key, String from, String to, long atMillis) {}
+
     /** Returns the state before the first decision. */
     public static PolicyState fresh(Memory memory) {
         return fresh(packed(memory));
@@ -92,7 +97,7 @@ public record PolicyState(
     }
 
     private static PolicyState fresh(String memory) {
-        return new PolicyState(0, 0, memory, "", "", "", null, null, null, null);
+        return new PolicyState(0, 0, memory, "", "", "", null, null, null, null, null);
     }
 
     /** Returns whether the policy used hill climbing when this state was written. */
@@ -178,7 +183,8 @@ public record PolicyState(
                 verifying,
                 moving,
                 asked,
-                entry.said());
+                entry.said(),
+                decrease);
     }
 
     public PolicyState withMemory(Memory now) {
@@ -190,27 +196,49 @@ public record PolicyState(
     }
 
     private PolicyState withMemory(String now) {
-        return new PolicyState(number, atMillis, now, expected, lastGood, wish, verifying, moving, asked, last);
+        return new PolicyState(
+                number, atMillis, now, expected, lastGood, wish, verifying, moving, asked, last, decrease);
     }
 
     public PolicyState expecting(String value) {
-        return new PolicyState(number, atMillis, memory, value, lastGood, wish, verifying, moving, asked, last);
+        return new PolicyState(
+                number, atMillis, memory, value, lastGood, wish, verifying, moving, asked, last, decrease);
+    }
+
+    /** Returns the state after automation has changed a key on some or all instances. */
+    public PolicyState changed(String key, String from, String to, long nowMillis) {
+        // A surplus from before an earlier decrease may still exist.
+        String highest =
+                decrease != null && decrease.key().equals(key) && decrease.to().equals(from) ? decrease.from() : from;
+        boolean lowers = Setting.of(to).number() < Setting.of(from).number();
+        return withDecrease(lowers ? new Decrease(key, highest, to, nowMillis) : null);
+    }
+
+    public PolicyState withoutDecrease() {
+        return withDecrease(null);
+    }
+
+    private PolicyState withDecrease(@Nullable Decrease now) {
+        return new PolicyState(number, atMillis, memory, expected, lastGood, wish, verifying, moving, asked, last, now);
     }
 
     public PolicyState withLastGood(String value) {
-        return new PolicyState(number, atMillis, memory, expected, value, wish, verifying, moving, asked, last);
+        return new PolicyState(
+                number, atMillis, memory, expected, value, wish, verifying, moving, asked, last, decrease);
     }
 
     public PolicyState verifying(@Nullable Verifying now) {
-        return new PolicyState(number, atMillis, memory, expected, lastGood, wish, now, moving, asked, last);
+        return new PolicyState(number, atMillis, memory, expected, lastGood, wish, now, moving, asked, last, decrease);
     }
 
     public PolicyState moving(@Nullable Moving now) {
-        return new PolicyState(number, atMillis, memory, expected, lastGood, wish, verifying, now, asked, last);
+        return new PolicyState(
+                number, atMillis, memory, expected, lastGood, wish, verifying, now, asked, last, decrease);
     }
 
     public PolicyState asking(@Nullable Asked now) {
-        return new PolicyState(number, atMillis, memory, expected, lastGood, wish, verifying, moving, now, last);
+        return new PolicyState(
+                number, atMillis, memory, expected, lastGood, wish, verifying, moving, now, last, decrease);
     }
 
     private static String packed(Memory memory) {

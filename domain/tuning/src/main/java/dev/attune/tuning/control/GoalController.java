@@ -72,7 +72,10 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         GoalModel model = new GoalModel(this, state, seen);
         if (isMissed(model, seen.metric())) noteMiss(state, seen.nowMillis());
         else state.meet(seen.nowMillis());
-        if (seen.current() == home(seen)) state.relief.homeMillis = seen.nowMillis();
+        if (seen.current() == home(seen)) {
+            state.relief.homeMillis = seen.nowMillis();
+            state.relief.unproven = null;
+        }
         Choice choice = choose(model, state, seen);
         state.last = seen.point();
         state.proposed = choice.value;
@@ -119,7 +122,9 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         if (undo.isPresent()) return undo.get();
         state.undoTo = Double.NaN;
         state.endFutileMoves();
-        state.relief.endIncident(current, current != home(seen), model.isCapacity());
+        long metMillis = seen.nowMillis() - state.relief.missedMillis;
+        boolean recent = metMillis < (model.measuresWork() ? timing.probeMillis : timing.calmMillis);
+        state.relief.endIncident(current, current != home(seen), model.isCapacity(), recent);
         return new ReturnPlanner(this, model, state, seen).choose();
     }
 

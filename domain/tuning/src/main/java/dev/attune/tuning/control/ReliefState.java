@@ -26,7 +26,7 @@ final class ReliefState {
     /** The nearest value beyond the best one that was no better. */
     double useless = Double.NaN;
 
-    /** How often steps were undone since the goal was last met. For a capacity, they count until the pause after them has ended. */
+    /** How often steps were undone in this incident, and for a capacity in those shortly before it. */
     int failures;
 
     /** When the declared value last turned out to be worse, or no value could have done better. */
@@ -62,15 +62,15 @@ final class ReliefState {
      *
      * @param away whether the key has another value than the declared one
      * @param capacity whether the key is a capacity; what its declared value could carry still holds in the next incident
+     * @param recent whether the incident is so recent that the next one must not repeat its failed steps
      */
-    void endIncident(double value, boolean away, boolean capacity) {
+    void endIncident(double value, boolean away, boolean capacity, boolean recent) {
         if (!away || !capacity) atHome = null;
         metValue = unproven == null ? value : unproven.value();
         helped = away;
         start = null;
         left = null;
-        // The next miss must not repeat a step that has just failed.
-        if (!capacity || failures == 0) endSteps();
+        if (!capacity || !recent || failures == 0) endSteps();
     }
 
     void endSteps() {

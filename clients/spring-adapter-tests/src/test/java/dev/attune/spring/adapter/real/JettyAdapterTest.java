@@ -89,15 +89,15 @@ class JettyAdapterTest {
     void busyPool_followsALowerSize_andGrowsAgain() {
         BlockingServlet servlet = app.bean(BlockingServlet.class);
         RestClient client = app.rest();
-        String connections = "server.jetty.max-connections=500";
+        String connections = "server.jetty.max-connections=";
         for (int size : List.of(24, 30)) {
-            app.releaseLive("server.jetty.threads.max=" + size, connections);
+            app.releaseLive("server.jetty.threads.max=" + size, connections + 400);
             // The acceptor and the selector take two threads, and Jetty reserves some.
             Backlog.assertShrinks(
                     task -> servlet.execute(client, task),
                     size - 6,
                     6,
-                    () -> app.releaseLive("server.jetty.threads.max=8", connections));
+                    () -> app.releaseLive("server.jetty.threads.max=8", connections + 500));
             assertThat(Integer.parseInt(app.readReports().get("adapter_jetty_active")))
                     .isLessThanOrEqualTo(8);
         }

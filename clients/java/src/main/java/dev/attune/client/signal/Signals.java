@@ -105,7 +105,10 @@ public final class Signals {
 
     /** Returns the first of these labels that a meter has, or an empty string. */
     private static String findLabel(Id id, List<String> labels) {
-        return labels.stream().filter(id.labels::containsKey).findFirst().orElse("");
+        return labels.stream()
+                .filter(each -> id.labels.get(each) != null)
+                .findFirst()
+                .orElse("");
     }
 
     /** Registers a gauge that calls {@code level} for each report. Replaces a gauge with the same name and labels. */

@@ -12,6 +12,7 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.tuning.policy.GuardSpec;
@@ -42,6 +43,9 @@ public final class CanaryAnalyzer {
 
     private final Dependencies dependencies;
     private final KeyspaceClient reads;
+    // Evaluations share one worker. They do not queue again behind the reports of metrics, or wait for each other's
+    // writes.
+    private final Executor evaluations;
     private final Guards guards;
     private final RolloutTimes times;
     private final Map<String, Optional<List<GuardSpec>>> guarded = new HashMap<>();
@@ -64,6 +68,8 @@ public final class CanaryAnalyzer {
     public CanaryAnalyzer(Dependencies dependencies, Guards guards, RolloutTimes times) {
         this.dependencies = dependencies;
         this.reads = dependencies.reads();
+        this.evaluations =
+                new OrderedExecutor(dependencies.workers(), failure -> LOG.warn("event=verdict-failed", failure));
         this.guards = guards;
         this.times = times;
     }
@@ -73,11 +79,11 @@ public final class CanaryAnalyzer {
         return dependencies.unfinished().get().thenCompose(all -> {
             forget(all);
             times.note(all, dependencies.clock().millis());
-            CompletableFuture<Void> done = noteRollbacks(all);
-            for (Rollout each : all)
-                if (each.record().plan().strategy() instanceof Strategy.Progressive)
-                    done = done.thenCompose(before -> check(each));
-            return done;
+            return noteRollbacks(all)
+                    .thenCompose(noted -> CompletableFuture.allOf(all.stream()
+                            .filter(each -> each.record().plan().strategy() instanceof Strategy.Progressive)
+                            .map(this::check)
+                            .toArray(CompletableFuture[]::new)));
         });
     }
 
@@ -135,7 +141,7 @@ public final class CanaryAnalyzer {
                             return finding.map(each -> write(rollout, each))
                                     .orElseGet(() -> CompletableFuture.completedFuture(null));
                         },
-                        dependencies.workers());
+                        evaluations);
     }
 
     private StageWatch watch(RolloutRecord record, List<GuardSpec> specs) {

@@ -60,6 +60,7 @@ import dev.attune.services.policies.PolicyRollout;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -113,6 +114,7 @@ public final class RolloutOperations {
     public RolloutRecord start(String environment, RolloutRequest request, RolloutRequest.Source source, String who) {
         RolloutWebhook.checkUrl(request.webhook());
         Futures.await(RolloutWebhook.requirePermitted(reads, environment, request.webhook()));
+        Set<Guarded> checked = new HashSet<>();
         Started started = transactions.run(view -> {
             RolloutRequest.Load load = source.load();
             ReleaseMetadata metadata =
@@ -126,7 +128,7 @@ public final class RolloutOperations {
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
             RolloutRequest chosen = RestartDefaults.apply(
                     reads, environment, given ? request : applyPolicy(request, plan.findPolicy()));
-            checkGuards(environment, load, chosen.guards());
+            checkGuards(environment, load, chosen.guards(), checked);
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
             if (request.taken() == RolloutRequest.Taken.QUEUE)
                 QueuedEdits.warnOfReplaced(plan, reads.compatibilityLevel());
@@ -247,12 +249,17 @@ public final class RolloutOperations {
         });
     }
 
-    private void checkGuards(String environment, RolloutRequest.Load load, String text) {
+    private record Guarded(Set<String> applications, String guards) {}
+
+    /** @param checked what earlier attempts have checked. The check is slow, and the rollouts of an environment compete for the next number */
+    private void checkGuards(String environment, RolloutRequest.Load load, String text, Set<Guarded> checked) {
         if (text.isEmpty()) return;
         Set<String> applications = new TreeSet<>();
         load.items().forEach(each -> applications.add(each.file().application()));
         ContentFeatures.requirePolicyFields(reads, text);
-        dependencies.guards.check(environment, applications, text);
+        Guarded guarded = new Guarded(applications, text);
+        if (!checked.contains(guarded)) dependencies.guards.check(environment, applications, text);
+        checked.add(guarded);
     }
 
     /**

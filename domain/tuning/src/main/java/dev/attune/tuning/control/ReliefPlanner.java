@@ -288,8 +288,10 @@ final class ReliefPlanner {
     /** A step is compared with this measurement, so its window must not reach back to before the problem. */
     private boolean mayBeNoise() {
         if (!isBrief() || recurs()) return false;
+        // A counter has its first rate one report later than a gauge has a value.
+        boolean comparesWork = model.isCapacity() && controller.direction().namesThroughput();
         boolean slight = goal.excess(seen.metric()) < goal.deadBand();
-        return !model.knowsDirection() || (!goal.isHard() && (slight || model.measuresWork() || model.relief() < 0));
+        return !model.knowsDirection() || (!goal.isHard() && (slight || comparesWork || model.relief() < 0));
     }
 
     /** Returns whether the goal is missed again and again while the throughput holds, as with a pool that has no headroom. */

@@ -211,7 +211,7 @@ public record TuningPolicy(
         boolean limit = prior != null && prior.gain() * goal.wantedChange(goal.value()) < 0;
         boolean setPoint = method.helps() == 0 && (limit || goal.direction() == Goal.Direction.TRACK);
         boolean share = goal.value() < 1 && Expression.calls(method.metric().text(), "ratio");
-        return new KeyDirection(method.helps(), method.reclaims() || setPoint, share);
+        return new KeyDirection(method.helps(), method.reclaims() || setPoint, share, method.throughput() != null);
     }
 
     /** Returns whether this is a goal that does not say which direction of its key helps. */

@@ -138,7 +138,8 @@ class GoalControllerTest {
                 Double.POSITIVE_INFINITY,
                 true,
                 false);
-        return new GoalController(goal, new Model(gain, 4, 0.02, 0), RANGE, timing, new KeyDirection(0, true, false))
+        return new GoalController(
+                        goal, new Model(gain, 4, 0.02, 0), RANGE, timing, new KeyDirection(0, true, false, false))
                 .step(Bytes.EMPTY, seen)
                 .proposal();
     }

@@ -241,7 +241,7 @@ class DeciderTest {
                         new Model(0.00028, 4, 0.02, 1),
                         RANGE,
                         new GoalController.Timing(30_000, 60_000, 300_000, 7_200_000),
-                        new KeyDirection(0, true, false)),
+                        new KeyDirection(0, true, false, false)),
                 new GuardChain(RANGE, Limits.DEFAULT),
                 30_000,
                 onMissing);

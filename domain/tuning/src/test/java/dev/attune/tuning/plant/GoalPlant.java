@@ -53,7 +53,7 @@ final class GoalPlant {
                                 (model == null ? 1 : model.delayTicks() + 1) * TICK_MILLIS,
                                 300_000,
                                 7_200_000),
-                        new KeyDirection(0, true, false)),
+                        new KeyDirection(0, true, false, false)),
                 new GuardChain(range, limits),
                 TICK_MILLIS,
                 OnMissing.HOLD);

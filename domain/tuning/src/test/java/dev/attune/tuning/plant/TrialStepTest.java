@@ -77,6 +77,14 @@ class TrialStepTest {
         assertThat(changes.get(1).second()).isBetween(600, 700);
     }
 
+    @Test
+    void aThroughputThatStartsLate_stillShowsTheGain() {
+        List<Change> changes =
+                listChanges((second, size, report) -> reportExecutor(report, 20, size, second < 10 ? -1 : 5 * size));
+
+        assertThat(changes).extracting(Change::value).containsExactly(8.0, 16.0);
+    }
+
     private static void assertUndoneAndPaused(ServiceModel executor) {
         List<Change> changes = listChanges(executor);
 

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Policies raise an overloaded executor in vain, and lower it again. The instance {@code i1} may keep its threads. */
+@Tag("full")
 class DecreaseCheckTest {
     private static final String KEY = "spring.task.execution.pool.core-size";
     private static final String PRESET = "preset: executor";

@@ -119,7 +119,9 @@ public record CompatibilityLevel(int number) {
         EVERY_PROBLEM_COUNTS(
                 6,
                 "attune cluster doctor also fails for problems of applications, channels, rollouts and background tasks."),
-        EVERY_WARNING_COUNTS(6, "--fail-on-warning fails on every warning that --accept-warning does not name."),
+        EVERY_WARNING_COUNTS(
+                6,
+                "--fail-on-warning fails on every warning that --accept-warning does not name. A CLI without that option stays lenient."),
         PROMOTION_FOLLOWS_SOURCE(
                 6,
                 "promote keeps the position of a new key, and stops any promoted rollout whose keys the source has changed or removed."),

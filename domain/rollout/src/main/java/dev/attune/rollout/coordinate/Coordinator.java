@@ -5,6 +5,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
@@ -192,7 +193,7 @@ public final class Coordinator {
     }
 
     /** Returns the progress of an unresponsive target. */
-    private static InstanceProgress giveUp(
+    static InstanceProgress giveUp(
             Rollout rollout, CoordinatorInput around, InstanceRef instance, InstanceProgress progress, String why) {
         String reason = why + (progress.state().isRefusal() ? "; before: " + progress.reason() : "");
         return FleetRules.excuseSilence(rollout, instance, progress, reason, around.nowMillis())
@@ -270,7 +271,19 @@ public final class Coordinator {
         if (waited < deadline) return Optional.empty();
         String why = "it did not respond within " + RolloutReasons.formatMillis(deadline);
         open.replaceAll((instance, progress) -> giveUp(rollout, around, instance, progress, why));
-        return failIfNeeded(rollout, around, open).or(() -> mark(rollout, open));
+        return giveUpOn(rollout, around, open);
+    }
+
+    /**
+     * Returns the transition for targets that have not responded in time. A staged rollout stores them as lost first, so that its rollback
+     * does not wait for them again, unless it may have to restart them.
+     */
+    static Optional<Transition> giveUpOn(
+            Rollout rollout, CoordinatorInput around, Map<InstanceRef, InstanceProgress> overdue) {
+        RolloutPlan plan = rollout.record().plan();
+        if (plan.strategy() instanceof Strategy.Progressive && !plan.restarts().isRequested())
+            return mark(rollout, overdue);
+        return failIfNeeded(rollout, around, overdue).or(() -> mark(rollout, overdue));
     }
 
     /** Returns the applications whose first vote a checked rollout waits for. The vote timeout starts when there is none. */

@@ -82,4 +82,27 @@ public record CoordinatorInput(
         if (elapsedMillis < 0)
             throw new IllegalArgumentException("elapsedMillis: " + elapsedMillis + " (expected: >= 0)");
     }
+
+    /** Returns this input without some newcomers. */
+    CoordinatorInput without(Set<InstanceRef> hidden) {
+        if (hidden.isEmpty()) return this;
+        return new CoordinatorInput(
+                subtract(concerned, hidden),
+                absentMillis,
+                elapsedMillis,
+                nowMillis,
+                files,
+                waits,
+                verdict,
+                timers,
+                atSwitch == null ? null : subtract(atSwitch, hidden),
+                replacing,
+                rules);
+    }
+
+    private static SortedSet<InstanceRef> subtract(SortedSet<InstanceRef> all, Set<InstanceRef> hidden) {
+        SortedSet<InstanceRef> rest = new TreeSet<>(all);
+        rest.removeAll(hidden);
+        return rest;
+    }
 }

@@ -23,6 +23,8 @@ public enum TargetCause {
     DIED_BEFORE_TURN("it did not restart: "),
     /** A newcomer did not apply the release, which does not count against it. */
     EXCUSED_NEWCOMER("it joined during the rollout and "),
+    /** It did not respond to a roll call while it did not have the release. */
+    STUCK("it was unresponsive before it got the release, for "),
     /** It abstained because it was starting. */
     STARTING("abstains: " + Answer.STARTING),
     /** See {@link Answer#NOT_SWITCHED}. */

@@ -91,6 +91,8 @@ public final class RolloutReasons {
                                         progress.dropped() && progress.cause().isMissedRestart())),
                         describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
                                 .filter(reason -> progress.cause() == TargetCause.EXCUSED_NEWCOMER)),
+                        describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
+                                .filter(reason -> progress.cause() == TargetCause.STUCK)),
                         describeFirst(rollout, SKIPPED, progress -> Optional.of(
                                         "this needs an application that has opted in, with a current SDK")
                                 .filter(cause ->

@@ -247,7 +247,8 @@ public final class InstanceDirectory {
     private <R> CompletableFuture<SliceResult<R>> evaluateSlice(
             SliceRequest request, InstanceQuery<R> query, int limit, ResultMemory<R> memory) {
         InstanceSummary summary = new InstanceSummary(local.count(request.selection.scope), local.run());
-        Instances.Slice slice = local.slice(request.selection.scope, request.from, limit);
+        long rollCall = query instanceof InstanceQuery.Ids ids ? ids.rollCall() : 0;
+        Instances.Slice slice = local.slice(request.selection.scope, request.from, limit, rollCall);
         return evaluate(request.selection, query, slice.records(), memory)
                 .thenApply(result -> new SliceResult<>(new SliceHeader(summary, slice.next(), limit), result));
     }

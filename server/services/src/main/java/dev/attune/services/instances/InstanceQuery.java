@@ -135,8 +135,17 @@ public sealed interface InstanceQuery<R> {
     /** The read keys, and the number of instances that have reported a read. */
     record KeyUsage(int instances, Set<String> keys) {}
 
-    /** Returns the id of each connection. */
-    record Ids() implements InstanceQuery<IdLists> {
+    /**
+     * Returns the id of each connection.
+     *
+     * @param rollCall unless 0, probes the voting instances, and lists only those that have responded to this call. A node of an earlier
+     *     version ignores it, so that all its instances count as responsive
+     */
+    record Ids(long rollCall) implements InstanceQuery<IdLists> {
+        public Ids() {
+            this(0);
+        }
+
         @Override
         public Class<IdLists> resultType() {
             return IdLists.class;

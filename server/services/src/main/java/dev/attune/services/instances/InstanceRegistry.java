@@ -9,6 +9,7 @@ import dev.attune.services.subscribe.Follower;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /** Records the connected instances and their reports. Thread-safe; never blocks. */
 @FunctionalInterface
@@ -46,5 +47,8 @@ public interface InstanceRegistry {
         default Optional<InstanceRecord> status() {
             return Optional.empty();
         }
+
+        /** Sets the test that probes the instance for the roll call with a number, and returns whether it has responded. It must not block. */
+        default void onRollCall(LongPredicate hasResponded) {}
     }
 }

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ public final class Instances implements InstanceRegistry {
     private static final int READ_KEY_LENGTH_MAX = 128;
 
     private static final int DEPARTURES_MAX = 1_000;
+    private static final int ROLL_CALLS_MAX = 1_000;
 
     private final String node;
     private final Clock clock;
@@ -51,6 +54,9 @@ public final class Instances implements InstanceRegistry {
     // Guarded by this. The key is the prefix of the application's scope.
     private final NavigableMap<String, Application> applications = new TreeMap<>();
     private final Set<TokenUse> departed = new HashSet<>();
+    // This node's numbers of the roll calls, by id. The least recently used is first.
+    private final Map<Long, Long> rollCalls = new LinkedHashMap<>(16, 0.75f, true);
+    private long lastRollCall;
     private long lastConnection;
     private int connected;
 
@@ -212,18 +218,35 @@ public final class Instances implements InstanceRegistry {
         return all;
     }
 
-    synchronized Slice slice(InstanceScope scope, Cursor from, int limit) {
-        List<InstanceRecord> records = new ArrayList<>();
+    /** @param rollCall see {@link InstanceQuery.Ids} */
+    Slice slice(InstanceScope scope, Cursor from, int limit, long rollCall) {
+        List<Live> found = new ArrayList<>();
+        Cursor next = collect(scope, from, limit, found);
+        if (rollCall != 0) {
+            long number = numberRollCall(rollCall);
+            found.removeIf(each -> !each.responder.test(number));
+        }
+        return new Slice(found.stream().map(each -> each.record).toList(), next);
+    }
+
+    private synchronized long numberRollCall(long id) {
+        long number = rollCalls.computeIfAbsent(id, unknown -> ++lastRollCall);
+        if (rollCalls.size() > ROLL_CALLS_MAX)
+            rollCalls.remove(rollCalls.keySet().iterator().next());
+        return number;
+    }
+
+    private synchronized @Nullable Cursor collect(InstanceScope scope, Cursor from, int limit, List<Live> found) {
         for (Map.Entry<String, Application> each :
                 applications.tailMap(from.prefix).entrySet()) {
             if (!each.getKey().startsWith(scope.toPrefix())) break;
             long first = each.getKey().equals(from.prefix) ? from.connection : 0;
             for (Live live : each.getValue().connections.tailMap(first).values()) {
-                if (records.size() == limit) return new Slice(records, new Cursor(each.getKey(), live.connection));
-                records.add(live.record);
+                if (found.size() == limit) return new Cursor(each.getKey(), live.connection);
+                found.add(live);
             }
         }
-        return new Slice(records, null);
+        return null;
     }
 
     private static Map<String, KeyReport> findKeyReports(Map<String, InstanceRecord.State> states) {
@@ -240,6 +263,7 @@ public final class Instances implements InstanceRegistry {
         private final long connection;
         private final TokenUse use;
         private volatile InstanceRecord record;
+        private volatile LongPredicate responder = any -> false;
         private boolean gone;
 
         Live(Application application, long connection, InstanceRecord record, TokenUse use) {
@@ -282,6 +306,11 @@ public final class Instances implements InstanceRegistry {
         @Override
         public Optional<InstanceRecord> status() {
             return Optional.of(record);
+        }
+
+        @Override
+        public void onRollCall(LongPredicate hasResponded) {
+            if (record.votes()) responder = hasResponded;
         }
 
         private Map<String, InstanceRecord.State> mergeStates(List<ClientFrame.FileState> reported) {

@@ -81,6 +81,19 @@ final class Enrolment {
                 .thenApply(view -> toPoll(view, Enrolment::toAllRefs));
     }
 
+    /** Polls the instances that have responded to a roll call of a rollout. */
+    CompletableFuture<FleetCensus.Poll> pollResponsive(Rollout rollout, long call) {
+        List<String> applications = rollout.targets().keySet().stream()
+                .map(InstanceRef::application)
+                .distinct()
+                .toList();
+        Selection scope =
+                Selection.of(rollout.record().environment(), applications.size() == 1 ? applications.get(0) : "");
+        return directory
+                .query(scope, new InstanceQuery.Ids(call), ReadLevel.STALE)
+                .thenApply(view -> toPoll(view, Enrolment::toAllRefs).value());
+    }
+
     CompletableFuture<Long> countAffected(RolloutRecord record) {
         return queryAffected(record)
                 .thenApply(view -> view.unknown()

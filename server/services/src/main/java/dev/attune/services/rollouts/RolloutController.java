@@ -13,6 +13,7 @@ import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FilePointerState;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.Presence;
+import dev.attune.rollout.coordinate.RollCall;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -64,7 +66,7 @@ final class RolloutController {
     /**
      * The services that the node provides.
      *
-     * @param monotonicMillis a monotonic clock
+     * @param monotonicMillis a monotonic clock that leaves out the pauses of this node
      * @param settle schedules a call of {@link #settle}
      * @param catchUp requests the watch's progress, which updates the rollouts' revision and then calls {@link #settle}
      * @param ended notified of each rollout that this node has ended
@@ -90,6 +92,8 @@ final class RolloutController {
     private static final class LeaderState {
         final Presence presence = new Presence();
         final FleetCensus census = new FleetCensus();
+        final RollCall rollCall = new RollCall(() -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
+        boolean callingRoll;
         long enrolAtMillis = Long.MIN_VALUE;
         boolean busy;
         // The revision that the watch must reach before the next step.
@@ -162,10 +166,26 @@ final class RolloutController {
         CoordinatorInput input = buildInput(id, rollout, state);
         state.files = List.of();
 
+        long now = host.monotonicMillis().getAsLong();
         // Pass a copy, because the targets keep changing while the transaction is built.
-        Coordinator.step(rollout, input)
+        state.rollCall
+                .step(rollout, input, now, given -> Coordinator.step(rollout, given))
                 .map(state::annotate)
                 .ifPresent(transition -> execute(rollout.copy(), transition, state));
+        if (!state.busy && !state.callingRoll)
+            state.rollCall.findDuePoll(rollout, now).ifPresent(call -> callRoll(rollout, state, call));
+    }
+
+    private void callRoll(Rollout rollout, LeaderState state, long call) {
+        state.callingRoll = true;
+        enrolment.pollResponsive(rollout, call).whenComplete((poll, failure) -> host.lane()
+                .execute(() -> {
+                    state.callingRoll = false;
+                    // The next tick polls again.
+                    if (failure != null) return;
+                    state.rollCall.record(call, poll, host.monotonicMillis().getAsLong());
+                    host.settle().run();
+                }));
     }
 
     private void enrol(Rollout rollout, LeaderState state) {

@@ -13,6 +13,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.coordinate.ClusterRules;
+import dev.attune.rollout.coordinate.RunningClock;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
@@ -74,6 +75,7 @@ public final class RolloutNode implements Voters {
 
     private final AtomicLong subscriptionIds = new AtomicLong();
     // The fields below are accessed only on the lane.
+    private final RunningClock clock = new RunningClock();
     private boolean settling;
     private boolean recordsChanged;
     private boolean targetsChanged;
@@ -118,7 +120,7 @@ public final class RolloutNode implements Voters {
                 lane,
                 given.workers(),
                 given.clock(),
-                () -> System.nanoTime() / 1_000_000,
+                this::readClock,
                 this::moveSoon,
                 this::catchUp,
                 ended -> given.workers().execute(() -> writer.applyRetention(ended)),
@@ -275,7 +277,12 @@ public final class RolloutNode implements Voters {
                 () -> rollouts.all().values().stream().map(Rollout::record).toList(), lane);
     }
 
+    private long readClock() {
+        return clock.read(System.nanoTime() / 1_000_000);
+    }
+
     private void tick() {
+        readClock();
         if (watch == null || rollouts.isEmpty()) return;
         if (targetsChanged) countMemory();
         if (!checkLeadership()) return;

@@ -2,8 +2,10 @@ package dev.attune.services.rollouts;
 
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.session.ClientFrame;
+import dev.attune.rollout.agent.Probe;
 import dev.attune.rollout.write.LegacyAnswers;
 import dev.attune.services.instances.InstanceRegistry;
+import dev.attune.services.subscribe.OwedDirective;
 import dev.attune.services.subscribe.SharedUpdate;
 import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionService;
@@ -23,6 +25,7 @@ public final class VoterConnection {
 
     private final InstanceRegistry.Entry entry;
     private final LegacyAnswers legacy;
+    private final Probe probe = new Probe();
     private volatile Voters.@Nullable Seat seat;
 
     /** @param receipts whether the client keeps receipts, and so also knows when to abstain */
@@ -44,7 +47,13 @@ public final class VoterConnection {
         });
 
         seat = register.apply(started);
+        entry.onRollCall(call -> probe(started, call));
         return started;
+    }
+
+    private synchronized boolean probe(SubscriptionService.Subscription subscription, long call) {
+        probe.request(call).ifPresent(directive -> subscription.direct(new OwedDirective(directive, null)));
+        return probe.hasResponded(call);
     }
 
     /** Returns the registration; empty before the start. */
@@ -60,6 +69,7 @@ public final class VoterConnection {
 
     /** See {@link Voters.Seat#offer}. */
     public synchronized boolean offer(Answer answer) {
+        if (probe.accept(answer)) return true;
         Optional<Answer> judged = legacy.answered(answer);
         if (judged.isPresent()) return forward(judged.get());
         CompletableFuture.delayedExecutor(LegacyAnswers.STATUS_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)

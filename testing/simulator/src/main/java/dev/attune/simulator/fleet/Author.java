@@ -27,6 +27,7 @@ import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.RolloutMarker;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Those who begin rollouts, interfere with them, and judge them. */
@@ -45,7 +46,7 @@ final class Author {
 
     void start() {
         prepare();
-        interfere();
+        if (fleet.options().climate() != FleetOptions.Climate.FREEZE) interfere();
         judge();
     }
 
@@ -85,6 +86,18 @@ final class Author {
             if (node != null && !busy && node.board().pointer(Coordinates.FILES.get(0)) != null) begin(node);
             begin();
         });
+    }
+
+    /** Begins the first rollout, of one file. */
+    void begin(Strategy strategy) {
+        SimRolloutNode node = Objects.requireNonNull(fleet.any(chance));
+        List<FileMove> files = List.of(new FileMove(Coordinates.FILES.get(0), 1, 2));
+        RolloutRecord record = RolloutRecord.created(
+                1,
+                new RolloutPlan(files, strategy, "ann", "", "", 20_000),
+                Phase.PENDING,
+                fleet.time().now() / 1_000);
+        node.propose(creation(record, true, node.board()), result -> {});
     }
 
     private void begin(SimRolloutNode node) {

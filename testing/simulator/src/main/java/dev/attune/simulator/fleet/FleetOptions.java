@@ -39,7 +39,9 @@ record FleetOptions(
         /** The same at compatibility level 5. */
         DEPLOYMENT_AT_LEVEL_5,
         /** No process can start with the first release, and each has a new id. */
-        CRASH_LOOP;
+        CRASH_LOOP,
+        /** One process stands still; see {@link FreezeScenario}. */
+        FREEZE;
 
         boolean hasPods() {
             return this == DEPLOYMENT || this == DEPLOYMENT_AT_LEVEL_5 || this == CRASH_LOOP;
@@ -49,6 +51,19 @@ record FleetOptions(
     private static final int[] SERVERS = {1, 3, 3, 3, 3, 3, 3, 5};
 
     static FleetOptions draw(SeededRandom chance, boolean restarts, Climate climate) {
+        if (climate == Climate.FREEZE)
+            return new FleetOptions(
+                    chance.below(4) == 0 ? 3 : 1,
+                    (int) chance.between(2, 10),
+                    FreezeScenario.BEGIN + 1_000_000,
+                    0,
+                    500_000,
+                    0,
+                    0,
+                    0,
+                    0,
+                    false,
+                    climate);
         if (climate.hasPods())
             return new FleetOptions(
                     chance.below(4) == 0 ? 3 : 1,

@@ -98,6 +98,13 @@ public final class FleetSimulation {
         return new FleetSimulation(seed, climate, FleetParts.real(), null).run();
     }
 
+    static SeedResult run(long seed, FreezeScenario.Kind kind) {
+        FleetSimulation simulation = new FleetSimulation(seed, FleetOptions.Climate.FREEZE, FleetParts.real(), null);
+        new FreezeScenario(simulation.fleet, simulation.chance.split(), simulation.instances, kind)
+                .start(simulation.author);
+        return simulation.run();
+    }
+
     private SeedResult run() {
         return SeedRun.run(seed, time, trace, new SeedRun.Times(options.faultTime(), END_WITHIN), new Course());
     }

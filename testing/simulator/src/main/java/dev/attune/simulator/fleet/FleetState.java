@@ -23,6 +23,7 @@ final class FleetState {
     private final TreeMap<Integer, SimRolloutNode> nodes = new TreeMap<>();
 
     private long lastSession;
+    private long lastRollCall;
     private boolean healed;
 
     FleetState(
@@ -89,6 +90,10 @@ final class FleetState {
 
     long newSession() {
         return ++lastSession;
+    }
+
+    long newRollCall() {
+        return ++lastRollCall;
     }
 
     boolean isHealed() {

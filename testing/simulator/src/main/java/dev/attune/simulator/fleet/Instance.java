@@ -42,6 +42,9 @@ final class Instance implements Participant.Program {
     private long startedAt;
     // The messages that wait for the end of a pod's start; null at any other time.
     private @Nullable List<InstanceMessage> held;
+    // What a frozen process does when it wakes up; null while it runs.
+    private @Nullable List<Runnable> suspended;
+    private boolean freezesAtNextRelease;
 
     Instance(FleetState fleet, SeededRandom chance, int number, InstanceFault temper) {
         this.fleet = fleet;
@@ -202,6 +205,28 @@ final class Instance implements Participant.Program {
             });
     }
 
+    /** Stops handling messages, and leaves its connection open. To a node, a stopped process and a hung listener look the same. */
+    void freeze() {
+        suspended = new ArrayList<>();
+    }
+
+    void freezeAtNextRelease() {
+        freezesAtNextRelease = true;
+    }
+
+    boolean isFrozen() {
+        return suspended != null;
+    }
+
+    /** Wakes up. A process that was stopped may give its connection up. */
+    void thaw() {
+        List<Runnable> due = suspended;
+        if (due == null) return;
+        suspended = null;
+        if (session != null && chance.below(2) == 0) session.close();
+        else due.forEach(Runnable::run);
+    }
+
     /** Ends its troubles; what it cannot help doing it goes on with. */
     void heal() {
         cutOff = false;
@@ -231,6 +256,16 @@ final class Instance implements Participant.Program {
     void received(SimSession from, InstanceMessage message) {
         Participant own = process;
         if (own == null || from != session) return;
+        if (freezesAtNextRelease
+                && message instanceof InstanceMessage.Update next
+                && next.state().containsValue(2L)) {
+            freezesAtNextRelease = false;
+            freeze();
+        }
+        if (suspended != null) {
+            suspended.add(() -> received(from, message));
+            return;
+        }
         if (doomedLife == life) {
             if (message instanceof InstanceMessage.Ask ask) own.abstainWhileStarting(ask.directive());
             return;

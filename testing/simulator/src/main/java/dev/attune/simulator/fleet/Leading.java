@@ -8,6 +8,8 @@ import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.PointerMove;
 import dev.attune.rollout.coordinate.Presence;
+import dev.attune.rollout.coordinate.RollCall;
+import dev.attune.rollout.coordinate.RunningClock;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
@@ -37,10 +39,13 @@ final class Leading {
     private final TreeMap<Long, Observed> observed = new TreeMap<>();
     // Until this node's own state shows what it did, the coordinator would only say the same again.
     private final Map<Long, Long> awaits = new HashMap<>();
+    private final RunningClock clock = new RunningClock();
     private boolean leads;
 
     /** This leader's knowledge about the instances of a rollout. */
-    private static final class Observed {
+    private final class Observed {
+        final RollCall rollCall = new RollCall(fleet::newRollCall);
+        boolean callingRoll;
         final Presence presence = new Presence();
         final FleetCensus census = new FleetCensus();
         Optional<SortedSet<InstanceRef>> targets = Optional.empty();
@@ -88,8 +93,14 @@ final class Leading {
             poll(each, known);
             if (record.phase() == Phase.PENDING && known.targets.isEmpty()) continue;
             if (awaits.getOrDefault(record.number(), 0L) > node.revision()) continue;
-            Optional<Transition> due = fleet.parts().step(each, around(each, known));
-            if (due.isEmpty()) continue;
+            Optional<Transition> due =
+                    known.rollCall.step(each, around(each, known), readClock(), input -> fleet.parts()
+                            .step(each, input));
+            if (due.isEmpty()) {
+                if (!known.callingRoll)
+                    known.rollCall.findDuePoll(each, readClock()).ifPresent(call -> callRoll(known, call));
+                continue;
+            }
             awaits.put(record.number(), Long.MAX_VALUE);
             carryOut(each, due.get(), done -> {
                 fleet.judge().movedBy(record.number(), node.number(), done.succeeded());
@@ -100,35 +111,50 @@ final class Leading {
         }
     }
 
+    private long readClock() {
+        return clock.read(fleet.centre().clockMillis(node.number()));
+    }
+
+    private void callRoll(Observed known, long call) {
+        known.callingRoll = true;
+        directory.poll(
+                each -> each.callRoll(call),
+                poll -> node.receive(() -> {
+                    known.callingRoll = false;
+                    known.rollCall.record(call, poll, readClock());
+                }));
+    }
+
     private void poll(Rollout rollout, Observed known) {
         if (known.polling) return;
         known.polling = true;
         long revision = node.revision();
-        directory.poll(poll -> node.receive(() -> {
-            known.polling = false;
-            known.unseen = poll;
-            known.polledRevision = revision;
-            known.presence.observe(
-                    fleet.centre().clockMillis(node.number()), rollout.targets().keySet(), known.census.update(poll));
-            if (rollout.record().phase() != Phase.PENDING || known.targets.isPresent()) return;
-            known.targets = fleet.parts().findTargets(poll);
-            if (known.targets.isEmpty()) fleet.reach().mark(RolloutMarker.AWAITED_UNREACHABLE_NODE);
-        }));
+        directory.poll(
+                any -> true,
+                poll -> node.receive(() -> {
+                    known.polling = false;
+                    known.unseen = poll;
+                    known.polledRevision = revision;
+                    known.presence.observe(readClock(), rollout.targets().keySet(), known.census.update(poll));
+                    if (rollout.record().phase() != Phase.PENDING || known.targets.isPresent()) return;
+                    known.targets = fleet.parts().findTargets(poll);
+                    if (known.targets.isEmpty()) fleet.reach().mark(RolloutMarker.AWAITED_UNREACHABLE_NODE);
+                }));
     }
 
     private CoordinatorInput around(Rollout rollout, Observed known) {
         RolloutRecord record = rollout.record();
-        long clock = fleet.centre().clockMillis(node.number());
+        long now = readClock();
         Presence presence = known.presence;
-        long elapsed = presence.elapsedMillis(clock, record.step());
-        CoordinatorInput.Timers timers = presence.measure(clock, rollout);
+        long elapsed = presence.elapsedMillis(now, record.step());
+        CoordinatorInput.Timers timers = presence.measure(now, rollout);
         if (known.unseen != null) known.census.recordVoters(rollout, known.unseen, known.polledRevision);
         known.unseen = null;
         SortedSet<InstanceRef> concerned =
                 record.phase() == Phase.PENDING ? known.targets.orElseThrow() : known.census.listNewcomers(rollout);
         return new CoordinatorInput(
                 concerned,
-                presence.absentMillis(clock),
+                presence.absentMillis(now),
                 elapsed,
                 fleet.time().now() / 1_000,
                 node.board().stands(record),

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The queries by which a leader learns the instances of each node, and the nodes' leases. Queries are delayed and lost. It checks that a rollout
@@ -61,7 +62,7 @@ final class SimDirectory {
     }
 
     /** Queries every node that holds a lease. Each responds at its own time. */
-    void poll(Consumer<FleetCensus.Poll> done) {
+    void poll(Predicate<SimSession> listed, Consumer<FleetCensus.Poll> done) {
         Map<String, List<InstanceRef>> responses = new TreeMap<>();
         Set<String> pending = new TreeSet<>();
         for (SimRolloutNode node : fleet.nodes().values()) {
@@ -76,6 +77,7 @@ final class SimDirectory {
                                 responses.put(
                                         name,
                                         node.sessions().stream()
+                                                .filter(listed)
                                                 .map(SimSession::ref)
                                                 .toList());
                                 pending.remove(name);

@@ -2,6 +2,7 @@ package dev.attune.simulator.fleet;
 
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.rollout.Answer;
+import dev.attune.rollout.agent.Probe;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.rules.Departure;
 import dev.attune.simulator.random.SeededRandom;
@@ -18,6 +19,7 @@ final class SimSession {
     private final Instance instance;
     private final InstanceRef ref;
     private final long latency;
+    private final Probe probe = new Probe();
     private long lastDown;
     private long lastUp;
     private boolean closed;
@@ -72,10 +74,19 @@ final class SimSession {
         });
     }
 
+    /** Probes the instance, and returns whether it has responded to a roll call. */
+    boolean callRoll(long call) {
+        probe.request(call).ifPresent(directive -> send(new InstanceMessage.Ask(directive, Map.of())));
+        return probe.hasResponded(call);
+    }
+
     void answer(Answer answer) {
         lastUp = Math.max(lastUp, time.now() + chance.between(latency / 2, latency * 3 / 2));
         time.after(lastUp - time.now(), () -> {
-            if (!closed) node.receive(() -> node.answered(this, answer));
+            if (closed) return;
+            node.receive(() -> {
+                if (!probe.accept(answer)) node.answered(this, answer);
+            });
         });
     }
 

@@ -68,6 +68,8 @@ public enum Invariant {
     SOMEBODY_SERVES,
     /** A repair did not reach a fleet in a crash loop (R12). */
     REPAIR_ARRIVES,
+    /** A frozen bystander or a short pause changed the outcome of a staged rollout, or a frozen canary did not (R17). */
+    STUCK_DECIDES_NOTHING,
     /** A target has no terminal state at the end, or a second one (R9). */
     TOTALS_ADD_UP,
     /** Instances do not have what is current, though nothing keeps them from it (R4). */

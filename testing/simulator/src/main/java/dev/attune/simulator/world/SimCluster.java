@@ -114,6 +114,13 @@ public final class SimCluster {
         return world.all().get(server).machine().state().read(operation);
     }
 
+    /** Stops a server's process for a time, in microseconds. */
+    public void pause(int server, long span) {
+        Server paused = world.all().get(server);
+        paused.pause();
+        shared.time().after(span, paused::resume);
+    }
+
     /** A server dies. */
     public void crash(int server, boolean power) {
         world.all().get(server).crash(power);

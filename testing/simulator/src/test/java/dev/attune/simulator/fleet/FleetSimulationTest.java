@@ -3,6 +3,7 @@ package dev.attune.simulator.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.harness.junit.OnlyInLongRun;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.simulator.run.SeedRunner;
 import dev.attune.simulator.run.SeedSummary;
 import dev.attune.simulator.world.SeedResult;
@@ -67,6 +68,20 @@ final class FleetSimulationTest {
 
         new SeedRunner(seed -> FleetSimulation.run(seed, climate), 2, 3)
                 .run(Long.getLong("attune.seed", 1), Long.getLong("attune.seeds", QUICK_SEEDS), summary);
+
+        assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
+                .isEmpty();
+        assertThat(summary.answered()).as("rollouts that ended").isPositive().isEqualTo(summary.calls());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DisplayName("R17: a process that stands still counts only if it has the release")
+    void processThatStandsStill_countsOnlyWithTheRelease(FreezeScenario.Kind kind) throws InterruptedException {
+        SeedSummary summary = new SeedSummary();
+
+        new SeedRunner(seed -> FleetSimulation.run(seed, kind), 2, 3)
+                .run(Long.getLong("attune.seed", 1), Long.getLong("attune.seeds", RunScope.choose(6, 100)), summary);
 
         assertThat(summary.failures().stream().map(each -> each.seed() + ": " + each.failure()))
                 .isEmpty();

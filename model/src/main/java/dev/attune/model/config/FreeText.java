@@ -63,6 +63,6 @@ public final class FreeText {
      * as with a log line.
      */
     public static String redact(String text) {
-        return text.indexOf('{') < 0 ? text : SECRET.matcher(text).replaceFirst(MaskedSecrets.MASK);
+        return hasSecret(text) ? SECRET.matcher(text).replaceFirst(MaskedSecrets.MASK) : text;
     }
 }

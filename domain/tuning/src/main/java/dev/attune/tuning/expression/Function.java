@@ -34,7 +34,10 @@ enum Function {
             "SW",
             (c, a) -> c.query.deltaAfterChange(sel(a, 0), ms(a, 1), c.facts.changedAtMillis())),
     COVERAGE("coverage", "SW", (c, a) -> c.query.coverage(sel(a, 0), ms(a, 1))),
-    ABSENT("absent", "SW", (c, a) -> known(c.query.absent(sel(a, 0), ms(a, 1)) ? 1 : 0)),
+    ABSENT(
+            "absent",
+            "SW",
+            (c, a) -> c.query.unlessDropped(sel(a, 0), ms(a, 1), known(c.query.absent(sel(a, 0), ms(a, 1)) ? 1 : 0))),
     LOGS("logs", "TW", (c, a) -> countLogLines(c.query, (String) a.get(0), ms(a, 1))),
     LOG_TEMPLATE(
             "log_template",

@@ -1,13 +1,35 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.tuning.signal.RequestMetric;
+import dev.attune.tuning.signal.RequestShape;
+import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SentMetrics;
+import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.verdict.GuardVerdict;
 import dev.attune.tuning.verdict.Verdict;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that an application sends the metrics that a guard reads. */
 public final class GuardMetrics {
+    private static final List<RequestShape> USUAL_SHAPES = HttpMetrics.listShapes(null);
+
     private GuardMetrics() {}
+
+    /**
+     * Returns the metrics whose totals the default guards read.
+     *
+     * @param own the application's own request metric; null if it has named none
+     */
+    public static List<RequestShape> listRequestShapes(@Nullable RequestMetric own) {
+        return own == null ? USUAL_SHAPES : HttpMetrics.listShapes(own);
+    }
+
+    /** Returns the selectors of the default guards. */
+    public static List<Selector> listHttpSelectors() {
+        return HttpMetrics.selectors();
+    }
 
     /** Returns why the guard cannot be evaluated with these metrics. */
     public static Optional<String> findProblem(GuardSpec guard, SentMetrics sent) {
@@ -30,5 +52,19 @@ public final class GuardMetrics {
         if (guard instanceof GuardSpec.Level) return Optional.empty();
         return findProblem(guard, sent)
                 .map(problem -> GuardVerdict.of(guard.guard(), Verdict.INCONCLUSIVE, Double.NaN, 0, problem));
+    }
+
+    /** Returns the verdict of a guard some of whose series were dropped on these instances since a time. It neither passes nor fails. */
+    static Optional<GuardVerdict> evaluateDropped(
+            GuardSpec guard, SignalQuery query, SentMetrics sent, List<String> instances, long sinceMillis) {
+        List<Selector> read = guard.selectors();
+        if (guard instanceof GuardSpec.Http)
+            read = HttpMetrics.find(sent)
+                    .map(each -> List.of(each.all(), each.seconds()))
+                    .orElse(List.of());
+        if (guard instanceof GuardSpec.NewErrors) read = List.of(Selector.of("log_lines_total"));
+        return query.findLoss(read, instances, sinceMillis)
+                .map(loss ->
+                        GuardVerdict.of(guard.guard(), Verdict.INCONCLUSIVE, Double.NaN, 0, "not judged: " + loss));
     }
 }

@@ -75,9 +75,15 @@ public final class GuardSampler {
                 .mapToLong(step -> end - query.steps().times(step))
                 .toArray();
         List<String> both = Stream.of(ComparisonSide.CANARY, ComparisonSide.BASELINE)
-                .flatMap(side -> stage.fleet().on(side).stream().limit(INSTANCES_MAX))
+                .flatMap(side -> stage.fleet().on(side).stream())
                 .toList();
-        return new RouteLatencies(query, metrics, both, ends).estimateSeconds(instances, ends);
+        double seconds =
+                new RouteLatencies(query, metrics, both, 2 * INSTANCES_MAX, ends).estimateSeconds(instances, ends);
+        // Without routes, only the plain mean is known.
+        return Double.isNaN(seconds)
+                ? sum(query.totals(metrics.seconds())::sum, instances, end)
+                        / sum(query.totals(metrics.timed())::count, instances, end)
+                : seconds;
     }
 
     /** Returns the events per second and instance. Instances without reports from before the window are left out. */

@@ -125,19 +125,35 @@ record HttpGuardEvaluator(
         RouteLatencies routes = new RouteLatencies(
                 query,
                 metrics,
-                Stream.concat(baseline.stream(), canaries.stream())
-                        .limit(USUAL_INSTANCES_MAX)
-                        .toList(),
+                Stream.concat(baseline.stream(), canaries.stream()).toList(),
+                USUAL_INSTANCES_MAX,
                 LongStream.concat(LongStream.of(endsBefore()), LongStream.of(endsAfter()))
                         .toArray());
-        return routes.hasSeveralRoutes()
-                ? compareDurations(
+        // In a large fleet, only some instances of each group have routes.
+        HttpGuardEvaluator sample = new HttpGuardEvaluator(
+                query, selectWithRoutes(canaries), selectWithRoutes(baseline), change, disturbances);
+        boolean isComparable = !sample.canaries.isEmpty()
+                && (baseline.isEmpty() ? sample.hadRoutesBefore() : !sample.baseline.isEmpty());
+        return routes.hasSeveralRoutes() && isComparable
+                ? sample.compareDurations(
                         guard,
                         metrics,
                         "the typical duration for the same mix of routes",
                         routes.usualSeconds(),
                         routes::read)
                 : plain;
+    }
+
+    private List<String> selectWithRoutes(List<String> group) {
+        long[] after = endsAfter();
+        return group.stream()
+                .filter(id -> after.length == 0 || query.hasRoutes(id, after[0]))
+                .toList();
+    }
+
+    private boolean hadRoutesBefore() {
+        long[] before = endsBefore();
+        return before.length == 0 || canaries.stream().anyMatch(id -> query.hasRoutes(id, before[0]));
     }
 
     /** @param unitSeconds the unit of {@code duration} */

@@ -2,11 +2,13 @@ package dev.attune.tuning.policy;
 
 import dev.attune.model.signal.RouteLabels;
 import dev.attune.tuning.signal.RequestMetric;
+import dev.attune.tuning.signal.RequestShape;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SentMetrics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP server metrics of an application, in the convention of Spring, OpenTelemetry or the Prometheus clients.
@@ -47,14 +49,15 @@ record HttpMetrics(
     private static final String ABSENT = "no instance has sent " + SPRING + ", " + OPEN_TELEMETRY + " or " + PROMETHEUS
             + "; they need Spring Boot Actuator, OpenTelemetry or a Prometheus client, and a first request; name another metric with attune metrics settings --requests";
 
-    private static final List<HttpMetrics> CONVENTIONS = Stream.of(
-                    new RequestMetric(SPRING, "status", "uri"),
-                    new RequestMetric(OPEN_TELEMETRY, OPEN_TELEMETRY_STATUS, "http_route"),
-                    new RequestMetric(PROMETHEUS, "status_code", "route"),
-                    new RequestMetric(PROMETHEUS, "status", "path"),
-                    new RequestMetric(PROMETHEUS, "code", "handler"))
-            .flatMap(each -> listForms(each).stream())
-            .toList();
+    private static final List<RequestMetric> USUAL = List.of(
+            new RequestMetric(SPRING, "status", "uri"),
+            new RequestMetric(OPEN_TELEMETRY, OPEN_TELEMETRY_STATUS, "http_route"),
+            new RequestMetric(PROMETHEUS, "status_code", "route"),
+            new RequestMetric(PROMETHEUS, "status", "path"),
+            new RequestMetric(PROMETHEUS, "code", "handler"));
+
+    private static final List<HttpMetrics> CONVENTIONS =
+            USUAL.stream().flatMap(each -> listForms(each).stream()).toList();
 
     /** Returns the metrics of a histogram with buckets, and of one without. */
     private static List<HttpMetrics> listForms(RequestMetric metric) {
@@ -133,6 +136,13 @@ record HttpMetrics(
         return CONVENTIONS.stream()
                 .flatMap(each -> Stream.of(each.all, each.seconds))
                 .distinct()
+                .toList();
+    }
+
+    /** Returns how the application's own request metric, and then the usual ones, add up to totals. */
+    static List<RequestShape> listShapes(@Nullable RequestMetric own) {
+        return Stream.concat(Stream.ofNullable(own), USUAL.stream())
+                .map(each -> new RequestShape(each, listForms(each).get(0).answered))
                 .toList();
     }
 

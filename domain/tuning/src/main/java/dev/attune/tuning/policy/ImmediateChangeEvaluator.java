@@ -43,7 +43,9 @@ public record ImmediateChangeEvaluator(SignalQuery query, Facts facts, long chan
         StageReadings.Change change = new StageReadings.Change(changedAtMillis, changedAtMillis);
         for (GuardSpec guard : guards) {
             GuardSpec each = HttpMetrics.resolve(guard, sent);
-            Optional<GuardVerdict> unsent = GuardMetrics.evaluateUnsent(each, sent);
+            Optional<GuardVerdict> unsent = GuardMetrics.evaluateUnsent(each, sent)
+                    .or(() -> GuardMetrics.evaluateDropped(
+                            guard, query, sent, List.copyOf(query.instanceIds()), change.beforeMillis(query.steps())));
             if (unsent.isPresent()) {
                 verdicts.add(unsent.get());
             } else if (each instanceof GuardSpec.Http http) {

@@ -21,11 +21,14 @@ final class RouteLatencies {
 
     private record Route(StepTotals requests, StepTotals seconds, double usualSeconds) {}
 
-    /** Takes the usual durations from some instances and steps. */
-    RouteLatencies(SignalQuery query, HttpMetrics metrics, List<String> instances, long[] ends) {
+    /** Takes the usual durations from some steps of the first candidates whose routes are recorded. */
+    RouteLatencies(SignalQuery query, HttpMetrics metrics, List<String> candidates, int instancesMax, long[] ends) {
         Map<List<String>, StepTotals> durations =
-                query.totals(metrics.seconds()).splitBy(metrics.durationLabels());
-        query.totals(metrics.timed()).splitBy(metrics.durationLabels()).forEach((route, requests) -> {
+                query.routes(metrics.seconds()).splitBy(metrics.durationLabels());
+        StepTotals timed = query.routes(metrics.timed());
+        List<String> instances =
+                candidates.stream().filter(timed::isSentBy).limit(instancesMax).toList();
+        timed.splitBy(metrics.durationLabels()).forEach((route, requests) -> {
             query.checkLimit();
             StepTotals seconds = durations.get(route);
             if (seconds == null) return;

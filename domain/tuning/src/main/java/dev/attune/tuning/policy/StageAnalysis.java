@@ -19,6 +19,7 @@ import dev.attune.tuning.verdict.StageEvidence;
 import dev.attune.tuning.verdict.StageVerdict;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,9 +93,15 @@ public record StageAnalysis(
             TrafficHistory beforeRollout) {
         SentMetrics sent = store.metricNames(nowMillis);
         HttpMetrics found = findHttpMetrics(guards, sent).orElse(null);
-        if (found == null) return StageReview.of(evaluate(evaluator, guards, stage, earlier));
+        if (found == null
+                || guards.stream()
+                        .anyMatch(each -> each instanceof GuardSpec.Http
+                                && evaluateDropped(each, sent).isPresent()))
+            return StageReview.of(evaluate(evaluator, guards, stage, earlier));
         TrafficReader reader = new TrafficReader(query(), found);
-        HttpMetrics metrics = found.with(reader.hasRoutes() ? HttpMetrics.Review.ROUTES : HttpMetrics.Review.TOTALS);
+        boolean knowsRoutes = reader.knowsRoutes(requests());
+        HttpMetrics metrics =
+                found.with(reader.hasRoutes() && knowsRoutes ? HttpMetrics.Review.ROUTES : HttpMetrics.Review.TOTALS);
         Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics));
         StageReview review = StageReview.of(evaluate(evaluator, guards, stage, earlier, inputs));
         StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent());
@@ -104,7 +111,20 @@ public record StageAnalysis(
                         review,
                         http,
                         guard.guard().critical() && stage.changedBeside().isEmpty());
-        return review;
+        return knowsRoutes ? review : mentionRoutes(review);
+    }
+
+    private StageReview mentionRoutes(StageReview review) {
+        StageVerdict stage = review.stage();
+        String reason = stage.reason() + "; routes were not compared: " + query().describeRouteLoss();
+        return new StageReview(
+                new StageVerdict(stage.verdict(), reason, stage.tiles()), review.concern(), review.charts());
+    }
+
+    private Optional<GuardVerdict> evaluateDropped(GuardSpec guard, SentMetrics sent) {
+        List<String> compared = new ArrayList<>(fleet.on(ComparisonSide.CANARY));
+        compared.addAll(fleet.on(ComparisonSide.BASELINE));
+        return GuardMetrics.evaluateDropped(guard, query(), sent, compared, change.beforeMillis(store.steps()));
     }
 
     /** Returns the HTTP traffic of all instances before the change. */
@@ -129,6 +149,33 @@ public record StageAnalysis(
     }
 
     private StageVerdict evaluate(
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            Inputs inputs) {
+        Map<GuardSpec, GuardVerdict> dropped = new LinkedHashMap<>();
+        for (GuardSpec guard : guards) evaluateDropped(guard, inputs.sent).ifPresent(each -> dropped.put(guard, each));
+        StageVerdict verdict = evaluateComplete(
+                evaluator,
+                guards.stream().filter(each -> !dropped.containsKey(each)).toList(),
+                stage,
+                earlier,
+                inputs);
+        // No other reason to wait is as lasting.
+        if (verdict.verdict() == Verdict.INCONCLUSIVE
+                && dropped.keySet().stream().anyMatch(StageAnalysis::isCritical))
+            verdict = new StageVerdict(Verdict.OK, "", verdict.tiles());
+        for (Map.Entry<GuardSpec, GuardVerdict> each : dropped.entrySet())
+            verdict = verdict.with(each.getValue(), isCritical(each.getKey()));
+        return verdict;
+    }
+
+    private static boolean isCritical(GuardSpec guard) {
+        return guard.guard().critical();
+    }
+
+    private StageVerdict evaluateComplete(
             StageEvaluator evaluator,
             List<GuardSpec> guards,
             StageEvidence stage,

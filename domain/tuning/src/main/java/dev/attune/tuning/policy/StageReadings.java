@@ -240,7 +240,8 @@ public record StageReadings(
 
             SignalQuery alone = query(nowMillis).onInstance(each.getKey());
             Selector exposure = spec.exposure();
-            if (alone.increase(exposure == null ? spec.events() : exposure, length)
+            long window = Math.min(length, store.steps().times(SignalStore.TOTAL_STEPS_MIN));
+            if (alone.increase(exposure == null ? spec.events() : exposure, window)
                     .isMissing()) continue;
             boolean isYoung = exposure != null
                     && alone.at(queryMillis(change.beforeMillis(store.steps())))

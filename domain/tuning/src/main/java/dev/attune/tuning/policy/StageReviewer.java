@@ -46,7 +46,7 @@ final class StageReviewer {
         stepsPerReport = reader.countStepsPerReport(requests.canaries());
         endsBefore = requests.endsOfHistory();
         endsDuring = requests.endsAfter();
-        hasRoutes = reader.hasRoutes();
+        hasRoutes = reader.hasRoutes() && reader.knowsRoutes(requests);
         canaries = new StageTraffic.Group(
                 reader.read(requests.canaries(), endsBefore), reader.read(requests.canaries(), endsDuring));
         baseline = new StageTraffic.Group(

@@ -1,6 +1,7 @@
 package dev.attune.tuning.policy;
 
 import dev.attune.model.signal.RouteLabels;
+import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.signal.StepTotals;
 import dev.attune.tuning.traffic.Responses;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,8 @@ final class TrafficReader {
 
     private final SignalQuery query;
     private final StepTotals all;
-    private final List<Source> sources = new ArrayList<>();
+    private final List<Source> sources;
+    private final List<Source> totals;
 
     /** @param seconds null for error responses */
     private record Source(
@@ -45,9 +48,15 @@ final class TrafficReader {
     TrafficReader(SignalQuery query, HttpMetrics metrics) {
         this.query = query;
         all = query.totals(metrics.all());
+        sources = listSources(query::routes, metrics);
+        totals = listSources(query::totals, metrics);
+    }
+
+    private static List<Source> listSources(Function<Selector, StepTotals> select, HttpMetrics metrics) {
+        List<Source> sources = new ArrayList<>();
         Map<List<String>, StepTotals> durations =
-                query.totals(metrics.seconds()).splitBy(metrics.responseLabels());
-        all.splitBy(metrics.responseLabels()).forEach((labels, counts) -> {
+                select.apply(metrics.seconds()).splitBy(metrics.responseLabels());
+        select.apply(metrics.all()).splitBy(metrics.responseLabels()).forEach((labels, counts) -> {
             String path = labels.get(0);
             String name = (labels.get(2) + labels.get(3) + " " + path).strip();
             String route = NO_ROUTE.contains(path)
@@ -55,10 +64,22 @@ final class TrafficReader {
                     : CONTROL.matcher(name).replaceAll("?");
             sources.add(new Source(route, labels.get(1), metrics.isAbandoned(labels), counts, durations.get(labels)));
         });
+        return sources;
     }
 
     boolean hasRoutes() {
         return sources.stream().anyMatch(each -> !each.route.equals(Traffic.UNMATCHED));
+    }
+
+    /** Returns false if the routes of the canaries or of the baseline were dropped during their comparison. */
+    boolean knowsRoutes(HttpGuardEvaluator comparison) {
+        long[] ends = comparison.endsAfter();
+        return knowsRoutes(comparison.canaries(), ends) && knowsRoutes(comparison.baseline(), ends);
+    }
+
+    private boolean knowsRoutes(List<String> group, long[] ends) {
+        List<String> serving = group.stream().filter(all::isSentBy).toList();
+        return serving.isEmpty() || ends.length == 0 || serving.stream().anyMatch(id -> query.hasRoutes(id, ends[0]));
     }
 
     /** OpenTelemetry reports once a minute by default. */
@@ -69,17 +90,21 @@ final class TrafficReader {
                         .count(all.intervalMillis(instances) - query.steps().millis() / 4));
     }
 
-    /** Returns the steps that end at these times. An instance counts from its first report on. */
+    /** Returns the steps that end at these times, of the instances with routes if there are any. An instance counts from its first report on. */
     List<Traffic> read(List<String> group, long[] ends) {
-        List<String> instances =
-                group.stream().filter(all::isSentBy).limit(INSTANCES_MAX).toList();
+        if (ends.length == 0) return List.of();
+        boolean hasRoutes = knowsRoutes(group, ends);
+        List<String> instances = group.stream()
+                .filter(id -> all.isSentBy(id) && (!hasRoutes || query.hasRoutes(id, ends[0])))
+                .limit(INSTANCES_MAX)
+                .toList();
         List<String> waiting = new ArrayList<>(instances);
         List<Traffic> steps = new ArrayList<>();
         for (long end : ends) {
             query.checkLimit();
             waiting.removeIf(id -> all.wasSentBefore(id, end));
             Map<String, Responses> byRoute = new LinkedHashMap<>();
-            for (Source source : sources) {
+            for (Source source : hasRoutes ? sources : totals) {
                 double count = source.counts.countAll(instances, end);
                 if (count == 0) continue;
                 double seconds = source.seconds == null ? 0 : source.seconds.sumAll(instances, end);
@@ -88,7 +113,8 @@ final class TrafficReader {
                         : Responses.of(source.status, count, seconds);
                 byRoute.merge(source.route, responses, Responses::plus);
             }
-            steps.add(new Traffic(byRoute, instances.size() - waiting.size()));
+            Traffic step = new Traffic(byRoute, instances.size() - waiting.size());
+            steps.add(hasRoutes ? step : step.withoutRoutes());
         }
         return steps;
     }

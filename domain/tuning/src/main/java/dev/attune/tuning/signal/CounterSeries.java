@@ -1,15 +1,28 @@
 package dev.attune.tuning.signal;
 
+import org.jspecify.annotations.Nullable;
+
 /** A counter, stored as the increase in each step. Samples may be cumulative totals or deltas. */
 final class CounterSeries extends Series {
-    private final FloatRing increases = new FloatRing(Steps.FINE_STEPS);
-    private final FloatRing tenMinutes = new FloatRing(Steps.TEN_MINUTES);
+    private final FloatRing increases;
+    private final FloatRing tenMinutes;
     private final boolean totals;
-    private double total = Double.NaN;
+    /** Null until the series gets a sample of its own. */
+    private @Nullable Increments increments;
 
     CounterSeries(SeriesId id, Steps steps, boolean totals) {
         super(id, steps);
         this.totals = totals;
+        increases = new FloatRing(Steps.FINE_STEPS);
+        tenMinutes = new FloatRing(Steps.TEN_MINUTES);
+    }
+
+    /** Creates a read-only view of a histogram's counts or sums. */
+    CounterSeries(SeriesId id, Series histogram, FloatRing increases, FloatRing tenMinutes) {
+        super(id, histogram);
+        this.totals = false;
+        this.increases = increases;
+        this.tenMinutes = tenMinutes;
     }
 
     @Override
@@ -23,21 +36,16 @@ final class CounterSeries extends Series {
     }
 
     @Override
-    SampleOutcome add(Sample sample, long step, boolean newer) {
-        double increase = sample instanceof Sample.Increase delta ? delta.value() : sinceBefore((Sample.Total) sample);
-        // The first total has no increase, because it is unknown when the counter started.
-        if (Double.isNaN(increase)) return SampleOutcome.KEPT;
-        increases.add(step, (float) increase);
-        tenMinutes.add(steps.tenMinutesOf(step), (float) increase);
-        return SampleOutcome.KEPT;
+    void add(Sample sample, long step, boolean newer) {
+        if (increments == null) increments = new Increments();
+        addIncrease(step, increments.readCounter(sample));
     }
 
-    /** Returns the increase since the previous total. After a counter reset, that is the whole total. */
-    private double sinceBefore(Sample.Total sample) {
-        double before = total;
-        total = sample.value();
-        if (Double.isNaN(before)) return Double.NaN;
-        return total < before ? total : total - before;
+    /** Ignores NaN. */
+    void addIncrease(long step, double increase) {
+        if (Double.isNaN(increase)) return;
+        increases.add(step, (float) increase);
+        tenMinutes.add(steps.tenMinutesOf(step), (float) increase);
     }
 
     @Override
@@ -56,7 +64,13 @@ final class CounterSeries extends Series {
     }
 
     @Override
-    long bytes() {
-        return increases.bytes() + tenMinutes.bytes();
+    void trimHistory(Retention retention, long step) {
+        increases.keepFrom(step - retention.steps());
+        tenMinutes.keepFrom(steps.tenMinutesOf(step) - retention.tenMinutes());
+    }
+
+    @Override
+    long measureHistory() {
+        return increases.bytes() + tenMinutes.bytes() + (increments == null ? 0 : increments.bytes());
     }
 }

@@ -1,85 +1,37 @@
 package dev.attune.tuning.signal;
 
 import com.datadoghq.sketch.ddsketch.DDSketch;
-import com.datadoghq.sketch.ddsketch.mapping.CubicallyInterpolatedMapping;
-import com.datadoghq.sketch.ddsketch.store.CollapsingLowestDenseStore;
-import com.datadoghq.sketch.ddsketch.store.Store;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A histogram, stored as DDSketches with a relative error of 1% (Masson, Rim, Lee: DDSketch, VLDB 2019). A sketch has
- * at most {@value #BINS_MAX} bins. Beyond that, the lowest bins are merged, so high quantiles stay accurate.
- */
+/** A histogram, stored as the count, the sum and the {@link Bins} of each step. It also stands for its counters {@code _count} and {@code _sum}. */
 final class DistributionSeries extends Series {
-    static final double RELATIVE_ERROR = 0.01;
-    static final int BINS_MAX = 512;
-    private static final int BASE_BYTES = 300;
+    static final String COUNT = "_count";
+    static final String SUM = "_sum";
 
-    private final SketchRing fine = new SketchRing(Steps.SKETCH_STEPS);
-    private final SketchRing minutes = new SketchRing(Steps.MINUTES);
-    private static final double[] NOTHING = {};
-
-    /** The sender's own sum. Buckets can be much wider than the margin of a guard. */
-    private @Nullable CounterSeries exactSums;
-
-    private double[] values = {};
-    private double[] counts = {};
+    private final FloatRing counts = new FloatRing(Steps.FINE_STEPS);
+    private final FloatRing sums = new FloatRing(Steps.FINE_STEPS);
+    private final FloatRing tenMinuteCounts = new FloatRing(Steps.TEN_MINUTES);
+    private final FloatRing tenMinuteSums = new FloatRing(Steps.TEN_MINUTES);
+    private final BinRing stepBins = new BinRing(Steps.SKETCH_STEPS);
+    private final BinRing minuteBins = new BinRing(Steps.MINUTES);
+    /** Null until the series gets a sample of its own. */
+    private @Nullable Increments increments;
 
     DistributionSeries(SeriesId id, Steps steps) {
         super(id, steps);
     }
 
-    /** The newest steps' sketches. */
-    private static final class SketchRing {
-        private static final int SKETCH_BYTES = 270;
-        // A store grows in steps of this many bins.
-        private static final int SPARE_BINS = 64;
-
-        private final NavigableMap<Long, DDSketch> sketches = new TreeMap<>();
-        private final int size;
-        private long sketchBytes;
-
-        SketchRing(int size) {
-            this.size = size;
-        }
-
-        @Nullable DDSketch get(long step) {
-            return sketches.get(step);
-        }
-
-        long bytes() {
-            return sketchBytes;
-        }
-
-        private static long bytesOf(@Nullable DDSketch sketch) {
-            return sketch == null
-                    ? 0
-                    : SKETCH_BYTES + bytesOf(sketch.getPositiveValueStore()) + bytesOf(sketch.getNegativeValueStore());
-        }
-
-        private static long bytesOf(Store bins) {
-            return bins.isEmpty() ? 0 : (long) Double.BYTES * (bins.getMaxIndex() - bins.getMinIndex() + SPARE_BINS);
-        }
-
-        void keepNewest(int count) {
-            while (!sketches.isEmpty() && sketches.firstKey() <= sketches.lastKey() - count)
-                sketchBytes -= bytesOf(sketches.pollFirstEntry().getValue());
-        }
-
-        void add(long step, double[] values, double[] counts) {
-            long before = bytesOf(sketches.get(step));
-            DDSketch sketch = sketches.computeIfAbsent(step, absent -> empty());
-            for (int i = 0; i < counts.length; i++) if (counts[i] > 0) sketch.accept(values[i], counts[i]);
-            sketchBytes += bytesOf(sketch) - before;
-            keepNewest(size);
-        }
+    /** Returns the name of the histogram to which a counter would belong; the name itself if it has neither suffix. */
+    static String nameHistogram(String metric) {
+        int suffix = metric.endsWith(COUNT) ? COUNT.length() : metric.endsWith(SUM) ? SUM.length() : 0;
+        return metric.length() > suffix ? metric.substring(0, metric.length() - suffix) : metric;
     }
 
-    static DDSketch empty() {
-        return new DDSketch(
-                new CubicallyInterpolatedMapping(RELATIVE_ERROR), () -> new CollapsingLowestDenseStore(BINS_MAX));
+    /** Returns a view of the counter with this name, which has one of the two suffixes. */
+    CounterSeries viewAs(String metric) {
+        return metric.endsWith(COUNT)
+                ? new CounterSeries(id.withMetric(metric), this, counts, tenMinuteCounts)
+                : new CounterSeries(id.withMetric(metric), this, sums, tenMinuteSums);
     }
 
     @Override
@@ -93,121 +45,87 @@ final class DistributionSeries extends Series {
     }
 
     @Override
-    SampleOutcome add(Sample sample, long step, boolean newer) {
-        Sample.Distribution distribution = (Sample.Distribution) sample;
-        double[] added = distribution.counts();
-        if (distribution.cumulative()) {
-            double[] since = sinceBefore(values, counts, distribution.values(), added);
-            if (since.length == 0) since = sinceFinerScale(values, counts, distribution.values(), added);
-            values = distribution.values();
-            counts = added;
-            if (since.length != added.length) return SampleOutcome.KEPT;
-            added = since;
-        }
-        fine.add(step, distribution.values(), added);
-        minutes.add(steps.minuteOf(step), distribution.values(), added);
-        return SampleOutcome.KEPT;
+    void add(Sample sample, long step, boolean newer) {
+        if (increments == null) increments = new Increments();
+        addObservations(step, increments.readHistogram((Sample.Distribution) sample, steps));
     }
 
-    /**
-     * Returns the increase of each bucket. A new bucket starts at zero, and after a reset the whole count is new.
-     * Returns an empty array for the first sample, or if a non-empty bucket is gone, because the layout has then
-     * changed.
-     */
-    private static double[] sinceBefore(double[] values, double[] before, double[] newValues, double[] after) {
-        double[] difference = after.clone();
-        if (values.length == 0) return NOTHING;
-        int j = 0;
-        for (int i = 0; i < values.length; i++) {
-            while (j < newValues.length && newValues[j] < values[i]) j++;
-            boolean same = j < newValues.length && newValues[j] == values[i];
-            if (!same && before[i] > 0) return NOTHING;
-            if (!same) continue;
-            difference[j] = after[j] - before[i];
-            if (difference[j] < 0) return after.clone();
-        }
-        return difference;
-    }
-
-    /**
-     * Returns the increases of an exponential histogram that has merged its buckets, as its first spike makes it do; else an empty array.
-     * Such a histogram starts with a bucket for zero, and the values of the others are geometric middles.
-     */
-    private static double[] sinceFinerScale(double[] values, double[] before, double[] newValues, double[] after) {
-        if (values.length == 0 || newValues.length == 0 || values[0] != 0 || newValues[0] != 0) return NOTHING;
-        double[] difference = after.clone();
-        int j = 0;
-        for (int i = 0; i < values.length; i++) {
-            while (j + 1 < newValues.length && newValues[j] * newValues[j + 1] < values[i] * values[i]) j++;
-            difference[j] -= before[i];
-            if (difference[j] < 0) return NOTHING;
-        }
-        return difference;
-    }
-
-    @Override
-    boolean observed(long step) {
-        return sketch(step) != null;
-    }
-
-    @Override
-    double value(long step) {
-        DDSketch sketch = sketch(step);
-        return sketch == null ? Double.NaN : sketch.getCount();
+    /** Ignores null. */
+    void addObservations(long step, Increments.@Nullable Observations added) {
+        if (added == null) return;
+        counts.add(step, (float) added.count());
+        tenMinuteCounts.add(steps.tenMinutesOf(step), (float) added.count());
+        addSum(step, added.sum());
+        stepBins.add(step, added.bins());
+        minuteBins.add(steps.minuteOf(step), added.bins());
     }
 
     /** Takes a sample of the counter that has the histogram's name with {@code _sum}. */
     void acceptSum(Sample sample) {
-        if (exactSums == null) exactSums = new CounterSeries(id, steps, sample instanceof Sample.Total);
-        exactSums.accept(sample);
+        if (increments != null && increments.isNew(sample))
+            addSum(stepOfReport(sample.atMillis()), increments.readSum(sample, steps));
+    }
+
+    /** Ignores NaN. */
+    void addSum(long step, double sum) {
+        if (Double.isNaN(sum)) return;
+        sums.add(step, (float) sum);
+        tenMinuteSums.add(steps.tenMinutesOf(step), (float) sum);
+    }
+
+    @Override
+    boolean observed(long step) {
+        return !Float.isNaN(counts.get(step));
+    }
+
+    @Override
+    double value(long step) {
+        return counts.get(step);
     }
 
     @Override
     double sum(long step) {
-        DDSketch sketch = sketch(step);
-        if (sketch == null) return Double.NaN;
-        return exactSums != null && exactSums.observed(step) ? exactSums.value(step) : sketch.getSum();
+        return observed(step) ? sums.get(step) : Double.NaN;
     }
 
     @Override
     double tenMinutes(long tenMinutes) {
-        double sum = 0;
-        double count = 0;
-        for (long minute = tenMinutes * 10; minute < tenMinutes * 10 + 10; minute++) {
-            DDSketch sketch = minutes.get(minute);
-            if (sketch == null || sketch.isEmpty()) continue;
-            sum += sketch.getSum();
-            count += sketch.getCount();
+        float count = tenMinuteCounts.get(tenMinutes);
+        return count > 0 ? tenMinuteSums.get(tenMinutes) / count : Double.NaN;
+    }
+
+    long oldestStepWithBins(boolean byMinutes) {
+        if (!byMinutes) return stepBins.retainedFrom();
+        return steps.firstOfMinute(Math.max(0, minuteBins.retainedFrom()));
+    }
+
+    void addBinsTo(DDSketch sketch, long first, long last, boolean byMinutes) {
+        BinRing ring = byMinutes ? minuteBins : stepBins;
+        long end = byMinutes ? steps.minuteOf(last) : last;
+        for (long period = byMinutes ? steps.minuteOf(first) : first; period <= end; period++) {
+            byte[] bins = ring.get(period);
+            if (bins.length > 0) Bins.addTo(sketch, bins);
         }
-        return count == 0 ? Double.NaN : sum / count;
     }
 
     @Override
-    @Nullable DDSketch sketch(long step) {
-        return fine.get(step);
-    }
-
-    @Nullable DDSketch minute(long minute) {
-        return minutes.get(minute);
-    }
-
-    @Override
-    long bytes() {
-        return BASE_BYTES
-                + fine.bytes()
-                + minutes.bytes()
-                + (exactSums == null ? 0 : exactSums.bytes())
-                + 2L * Double.BYTES * values.length;
+    void trimHistory(Retention retention, long step) {
+        counts.keepFrom(step - retention.steps());
+        sums.keepFrom(step - retention.steps());
+        tenMinuteCounts.keepFrom(steps.tenMinutesOf(step) - retention.tenMinutes());
+        tenMinuteSums.keepFrom(steps.tenMinutesOf(step) - retention.tenMinutes());
+        stepBins.keepFrom(step - retention.binSteps());
+        minuteBins.keepFrom(steps.minuteOf(step) - retention.binMinutes());
     }
 
     @Override
-    void keepNewest(int count) {
-        fine.keepNewest(count);
-        minutes.keepNewest(count >= Steps.SKETCH_STEPS / 4 ? Steps.MINUTES / 24 : 1);
-    }
-
-    @Override
-    int retainedSteps() {
-        return Steps.SKETCH_STEPS;
+    long measureHistory() {
+        return counts.bytes()
+                + sums.bytes()
+                + tenMinuteCounts.bytes()
+                + tenMinuteSums.bytes()
+                + stepBins.bytes()
+                + minuteBins.bytes()
+                + (increments == null ? 0 : increments.bytes());
     }
 }

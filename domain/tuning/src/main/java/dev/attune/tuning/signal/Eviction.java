@@ -1,21 +1,28 @@
 package dev.attune.tuning.signal;
 
-/** The ways to free memory for metrics, in the order of their use. A series is needed if a policy or a guard reads it. */
+/**
+ * The ways to free memory for metrics, in the order of their use. A series is needed if a policy or a guard reads it. Routes go before
+ * all other series, and totals last.
+ */
 public enum Eviction {
-    OLD_HISTORY_OF_OTHERS(false, Steps.SKETCH_STEPS / 4),
-    HISTORY_OF_OTHERS(false, 24),
-    OLD_HISTORY_OF_NEEDED(true, Steps.SKETCH_STEPS / 4),
-    OTHER_SERIES(false, 0),
-    HISTORY_OF_NEEDED(true, 10),
-    NEEDED_SERIES(true, 0);
+    OLD_HISTORY_OF_OTHERS,
+    /** Leaves 20 minutes of values, and two of a histogram's bins. */
+    BINS_OF_OTHERS,
+    /** Of all instances of an application but one. */
+    ROUTES,
+    DEPARTED_INSTANCES,
+    LAST_ROUTES,
+    HISTORY_OF_OTHERS,
+    OLD_HISTORY_OF_NEEDED,
+    COMPARED_ROUTES,
+    OTHER_SERIES,
+    HISTORY_OF_NEEDED,
+    NEEDED_ROUTES,
+    NEEDED_SERIES,
+    TOTALS;
 
-    final boolean needed;
-
-    /** The steps that histograms retain; 0 drops whole series. */
-    final int retainedSteps;
-
-    Eviction(boolean needed, int retainedSteps) {
-        this.needed = needed;
-        this.retainedSteps = retainedSteps;
+    /** Returns whether users miss what this eviction removes. The earlier ones are the normal operation of a full store. */
+    public boolean losesData() {
+        return compareTo(COMPARED_ROUTES) >= 0;
     }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * its capacity as steps are written, so that short-lived series use little memory.
  */
 final class FloatRing {
-    private static final int FIRST_CAPACITY = 32;
+    private static final int GROWTH_MIN = 8;
 
     private final int capacityMax;
     private float[] values;
@@ -17,7 +17,7 @@ final class FloatRing {
 
     FloatRing(int capacityMax) {
         this.capacityMax = capacityMax;
-        this.values = new float[Math.min(FIRST_CAPACITY, capacityMax)];
+        this.values = new float[2];
         Arrays.fill(values, Float.NaN);
     }
 
@@ -54,16 +54,26 @@ final class FloatRing {
         oldest = Math.max(oldest, newest - values.length + 1);
     }
 
+    /** Grows in small steps, because all series of a full store grow at the same time. */
     private void grow(long needed) {
         if (values.length == capacityMax) return;
-        long doubled = values.length;
-        while (doubled < needed && doubled < capacityMax) doubled *= 2;
-        float[] larger = new float[(int) Math.min(doubled, capacityMax)];
-        Arrays.fill(larger, Float.NaN);
+        resize((int) Math.min(capacityMax, needed + Math.max(GROWTH_MIN, needed / 8)));
+    }
+
+    /** Removes the values of earlier steps, and frees their memory. */
+    void keepFrom(long step) {
+        if (newest == Long.MIN_VALUE || step <= oldest) return;
+        oldest = step;
+        resize((int) Math.max(1, newest - step + 1));
+    }
+
+    private void resize(int length) {
+        float[] resized = new float[length];
+        Arrays.fill(resized, Float.NaN);
         long from = Math.max(oldest, newest - values.length + 1);
         for (long step = from; step <= newest; step++)
-            larger[(int) Math.floorMod(step, (long) larger.length)] = values[index(step)];
-        values = larger;
+            resized[(int) Math.floorMod(step, (long) resized.length)] = values[index(step)];
+        values = resized;
     }
 
     private int index(long step) {

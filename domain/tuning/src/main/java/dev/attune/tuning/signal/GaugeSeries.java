@@ -1,5 +1,6 @@
 package dev.attune.tuning.signal;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A gauge. Stores the last value of each step, plus the minimum, maximum and mean of steps with several samples. */
@@ -32,7 +33,7 @@ final class GaugeSeries extends Series {
     }
 
     @Override
-    SampleOutcome add(Sample sample, long step, boolean newer) {
+    void add(Sample sample, long step, boolean newer) {
         float value = (float) ((Sample.Gauge) sample).value();
         float before = last.get(step);
         if (!Float.isNaN(before)) addToDetail(step, before, value);
@@ -40,7 +41,6 @@ final class GaugeSeries extends Series {
         long tenMinutes = steps.tenMinutesOf(step);
         tenMinuteSums.add(tenMinutes, value);
         tenMinuteCounts.add(tenMinutes, 1);
-        return SampleOutcome.KEPT;
     }
 
     private void addToDetail(long step, float before, float value) {
@@ -104,7 +104,17 @@ final class GaugeSeries extends Series {
     }
 
     @Override
-    long bytes() {
+    void trimHistory(Retention retention, long step) {
+        long from = step - retention.steps();
+        last.keepFrom(from);
+        Detail d = detail;
+        if (d != null) for (FloatRing each : List.of(d.least, d.greatest, d.sum, d.count)) each.keepFrom(from);
+        tenMinuteSums.keepFrom(steps.tenMinutesOf(step) - retention.tenMinutes());
+        tenMinuteCounts.keepFrom(steps.tenMinutesOf(step) - retention.tenMinutes());
+    }
+
+    @Override
+    long measureHistory() {
         return last.bytes()
                 + tenMinuteSums.bytes()
                 + tenMinuteCounts.bytes()

@@ -26,7 +26,7 @@ final class ReportingPeriods {
             periods.put(instance, new Period(period.first, step, Math.max(period.longestGap, step - period.last)));
     }
 
-    /** Ends the period of an instance that has disconnected, or some of whose samples were dropped. */
+    /** Ends the period of an instance that has disconnected, or some of whose series are no longer recorded. */
     void interrupt(String instance) {
         periods.remove(instance);
     }

@@ -2,9 +2,9 @@ package dev.attune.tuning.signal;
 
 /** The result of ingesting a sample. All but {@link #KEPT} and {@link #DISCOVERED} are drops, counted by reason. */
 public enum SampleOutcome {
-    /** Stored in its time series. */
+    /** Stored in its time series, or counted in a total. */
     KEPT,
-    /** No selector matches its series, so only the last value is retained, for an hour. */
+    /** No selector matches its series, so it is only listed, for an hour. */
     DISCOVERED,
     /** Sent with the credential of another application. */
     FOREIGN,

@@ -4,6 +4,7 @@ import com.google.re2j.PatternSyntaxException;
 import dev.attune.model.text.RegexSize;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A series selector in Prometheus syntax, such as {@code http_requests_total{code=~"5..", cohort="canary"}}. The server
@@ -56,6 +57,11 @@ public record Selector(String metric, List<Matcher> matchers) {
 
     /** A label matcher. An absent label counts as empty. Patterns must match the whole value. */
     public record Matcher(String label, Operator operator, String value, LabelPattern pattern) {
+        /** Returns whether the label is one that the server sets. */
+        boolean isOfInstance() {
+            return label.equals("instance") || label.equals("cohort");
+        }
+
         boolean accepts(String actual) {
             return switch (operator) {
                 case EQUAL -> actual.equals(value);
@@ -97,16 +103,27 @@ public record Selector(String metric, List<Matcher> matchers) {
 
     /** Returns whether the selector matches a series whose instance is in {@code cohort}. */
     public boolean accepts(SeriesId series, ComparisonSide cohort) {
-        if (!series.metric().equals(metric)) return false;
+        return series.metric().equals(metric)
+                && acceptsInstance(series.instance(), cohort)
+                && acceptsLabels(series.labels());
+    }
+
+    boolean acceptsInstance(String instance, ComparisonSide cohort) {
         for (Matcher matcher : matchers) {
             boolean accepted =
                     switch (matcher.label()) {
-                        case "instance" -> matcher.accepts(series.instance());
+                        case "instance" -> matcher.accepts(instance);
                         case "cohort" -> matcher.value().equals("all") || matcher.accepts(cohort.label());
-                        default -> matcher.accepts(series.labels().getOrDefault(matcher.label(), ""));
+                        default -> true;
                     };
             if (!accepted) return false;
         }
+        return true;
+    }
+
+    boolean acceptsLabels(Map<String, String> labels) {
+        for (Matcher matcher : matchers)
+            if (!matcher.isOfInstance() && !matcher.accepts(labels.getOrDefault(matcher.label(), ""))) return false;
         return true;
     }
 

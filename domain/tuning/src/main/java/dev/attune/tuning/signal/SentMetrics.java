@@ -1,11 +1,11 @@
 package dev.attune.tuning.signal;
 
 import dev.attune.model.text.SpellChecker;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
 public final class SentMetrics {
     private static final Set<String> SERVER_LABELS = Set.of("instance", "cohort");
 
-    private final Map<String, Set<String>> labelsByMetric = new TreeMap<>();
-
+    private final Map<String, List<String>> labelsByMetric;
     private final @Nullable RequestMetric requests;
 
-    SentMetrics(List<SeriesId> series, @Nullable RequestMetric requests) {
+    SentMetrics(Map<String, List<String>> labelsByMetric, @Nullable RequestMetric requests) {
+        this.labelsByMetric = labelsByMetric;
         this.requests = requests;
-        for (SeriesId each : series)
-            labelsByMetric
-                    .computeIfAbsent(each.metric(), none -> new TreeSet<>())
-                    .addAll(each.labels().keySet());
+    }
+
+    /** Returns the names of the labels, by metric. */
+    public Map<String, List<String>> labelsByMetric() {
+        return Collections.unmodifiableMap(labelsByMetric);
     }
 
     /** Returns the request metric that the application has named in its settings. */
@@ -39,7 +40,7 @@ public final class SentMetrics {
     public Optional<String> findProblem(Selector selector) {
         String metric = selector.metric();
         if (SignalQuery.LOG_METRICS.contains(metric)) return Optional.empty();
-        Set<String> labels = labelsByMetric.get(metric);
+        List<String> labels = labelsByMetric.get(metric);
         if (labels == null)
             return Optional.of("no instance has sent " + metric + " within the last hour" + suggest(metric));
         return selector.matchers().stream()
@@ -48,7 +49,7 @@ public final class SentMetrics {
                 .filter(label -> !labels.contains(label) && !SERVER_LABELS.contains(label))
                 .findFirst()
                 .map(label -> "no series of " + metric + " has the label " + label
-                        + SpellChecker.describeNearest(label, labels));
+                        + SpellChecker.describeNearest(label, new TreeSet<>(labels)));
     }
 
     /** Returns the end of a sentence that names alternatives; empty if there are none. */

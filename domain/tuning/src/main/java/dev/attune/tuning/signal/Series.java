@@ -1,18 +1,33 @@
 package dev.attune.tuning.signal;
 
-import com.datadoghq.sketch.ddsketch.DDSketch;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** One stored time series. Tracks which steps have samples, and how long a value stays valid. */
 abstract class Series {
     private static final int GAPS = 5;
     private static final int STEP_ENDS = 16;
+    private static final long[] NO_ENDS = {};
     private static final int VALID_STEPS_MIN = 3;
     private static final long VALID_MILLIS_MAX = 300_000;
 
+    /** This object, its id and its entry in the index. */
+    private static final int BASE_BYTES = 200;
+
+    /** What a series is retained for. */
+    enum Role {
+        PLAIN,
+        /** Some requests of an instance, which are also counted in a total. */
+        ROUTE,
+        /** The requests of an instance with one status, or its log lines of one level. */
+        TOTAL
+    }
+
     final SeriesId id;
     final Steps steps;
+    Role role = Role.PLAIN;
+
+    /** Whether the store has removed this series. */
+    boolean removed;
 
     /** Whether samples arrived before the store began to keep this series. */
     boolean existedUnstored;
@@ -20,19 +35,37 @@ abstract class Series {
     /** Whether a policy or a guard reads this series. */
     boolean needed;
 
-    private final long[] gaps = new long[GAPS];
-    // The time of the last sample in each of the newest steps, by step modulo the length.
-    private final long[] stepEnds = new long[STEP_ENDS];
+    private final int[] gaps;
+    // The time of the last sample in each of the newest steps, by step modulo the length. Empty for a gauge, which has no rate.
+    private long[] stepEnds = NO_ENDS;
     private int gapCount;
     private long firstAtMillis = Long.MIN_VALUE;
     private long lastAtMillis = Long.MIN_VALUE;
     private long lastStep = Long.MIN_VALUE;
     // The series has no values after this step.
     private long endedStep = Long.MAX_VALUE;
+    private long retainedFromStep = Long.MIN_VALUE;
 
     Series(SeriesId id, Steps steps) {
         this.steps = steps;
         this.id = id;
+        this.gaps = new int[GAPS];
+    }
+
+    /** Creates a read-only view that has the timing of another series. */
+    Series(SeriesId id, Series source) {
+        this.steps = source.steps;
+        this.id = id;
+        role = source.role;
+        existedUnstored = source.existedUnstored;
+        gaps = source.gaps;
+        stepEnds = source.stepEnds;
+        gapCount = source.gapCount;
+        firstAtMillis = source.firstAtMillis;
+        lastAtMillis = source.lastAtMillis;
+        lastStep = source.lastStep;
+        endedStep = source.endedStep;
+        retainedFromStep = source.retainedFromStep;
     }
 
     /** Adds a sample whose timestamp has been validated. */
@@ -45,17 +78,37 @@ abstract class Series {
         boolean newer = sample.atMillis() > lastAtMillis;
         if (!newer && (!takesOlder() || sample.atMillis() == lastAtMillis)) return SampleOutcome.DUPLICATE;
         long step = stepOf(sample.atMillis());
-        SampleOutcome admission = add(sample, step, newer);
-        if (admission != SampleOutcome.KEPT) return admission;
-        if (firstAtMillis == Long.MIN_VALUE) firstAtMillis = sample.atMillis();
-        if (newer) {
-            if (lastAtMillis != Long.MIN_VALUE) gaps[gapCount++ % GAPS] = sample.atMillis() - lastAtMillis;
-            lastAtMillis = sample.atMillis();
+        add(sample, step, newer);
+        noteSample(sample.atMillis(), step);
+        return SampleOutcome.KEPT;
+    }
+
+    /** Notes a sample whose values the caller adds, and returns its step. The samples of one report count as one. */
+    final long open(long atMillis) {
+        long step = stepOfReport(atMillis);
+        if (!isInLatestReport(atMillis)) noteSample(atMillis, step);
+        return step;
+    }
+
+    final long stepOfReport(long atMillis) {
+        return isInLatestReport(atMillis) ? lastStep : stepOf(atMillis);
+    }
+
+    private boolean isInLatestReport(long atMillis) {
+        return lastAtMillis != Long.MIN_VALUE && steps.isSameReport(atMillis, lastAtMillis);
+    }
+
+    private void noteSample(long atMillis, long step) {
+        if (firstAtMillis == Long.MIN_VALUE) firstAtMillis = atMillis;
+        if (atMillis > lastAtMillis) {
+            if (lastAtMillis != Long.MIN_VALUE)
+                gaps[gapCount++ % GAPS] = (int) Math.min(Integer.MAX_VALUE, atMillis - lastAtMillis);
+            lastAtMillis = atMillis;
             lastStep = step;
-            stepEnds[Math.floorMod(step, STEP_ENDS)] = lastAtMillis;
+            if (stepEnds.length == 0 && !takesOlder()) stepEnds = new long[STEP_ENDS];
+            if (stepEnds.length > 0) stepEnds[Math.floorMod(step, STEP_ENDS)] = lastAtMillis;
         }
         endedStep = Long.MAX_VALUE;
-        return SampleOutcome.KEPT;
     }
 
     /**
@@ -74,7 +127,7 @@ abstract class Series {
     /** Returns whether out-of-order samples are accepted. */
     abstract boolean takesOlder();
 
-    abstract SampleOutcome add(Sample sample, long step, boolean newer);
+    abstract void add(Sample sample, long step, boolean newer);
 
     /** Returns whether the step has a sample. */
     abstract boolean observed(long step);
@@ -102,11 +155,6 @@ abstract class Series {
      */
     abstract double tenMinutes(long tenMinutes);
 
-    /** Returns the histogram of the step; null if there is none. */
-    @Nullable DDSketch sketch(long step) {
-        return null;
-    }
-
     /** Ends the series: it has no value after {@code step}. */
     final void end(long step) {
         endedStep = step;
@@ -127,7 +175,7 @@ abstract class Series {
 
     /** Returns the time of the last sample in the steps {@code first..last}; 0 without one, or if they are not among the newest. */
     final long findLastSampleMillis(long first, long last) {
-        if (first <= lastStep - STEP_ENDS) return 0;
+        if (stepEnds.length == 0 || first <= lastStep - STEP_ENDS) return 0;
         for (long step = Math.min(last, lastStep); step >= first; step--) {
             long millis = stepEnds[Math.floorMod(step, STEP_ENDS)];
             if (millis >= step * steps.millis()) return millis;
@@ -139,7 +187,7 @@ abstract class Series {
     final long intervalMillis() {
         int known = Math.min(gapCount, GAPS);
         if (known == 0) return steps.millis();
-        long[] sorted = Arrays.copyOf(gaps, known);
+        int[] sorted = Arrays.copyOf(gaps, known);
         Arrays.sort(sorted);
         return Math.max(1, sorted[known / 2]);
     }
@@ -150,28 +198,36 @@ abstract class Series {
         return (int) (millis / steps.millis());
     }
 
-    /** Returns the observed share of {@code first..last}. If samples come every n steps, each covers n steps. */
-    final double coverage(long first, long last) {
+    /**
+     * Returns the observed share of {@code first..last}. If samples come every n steps, each covers n steps.
+     *
+     * @param usableFrom earlier steps count as not observed
+     */
+    final double coverage(long first, long last, long usableFrom) {
         long count = last - first + 1;
-        long observed = countObservedSteps(first, Math.min(last, endedStep));
+        long observed = countObservedSteps(Math.max(first, usableFrom), Math.min(last, endedStep));
         double fills = Math.max(1.0, (double) intervalMillis() / steps.millis());
         return Math.min(1.0, observed * fills / count);
     }
 
-    /** Returns how many steps are retained at full resolution. */
-    int retainedSteps() {
-        return Steps.FINE_STEPS;
-    }
-
     final long oldestRetainedStep() {
-        return lastStep == Long.MIN_VALUE ? lastStep : lastStep - retainedSteps() + 1;
+        return lastStep == Long.MIN_VALUE ? lastStep : Math.max(retainedFromStep, lastStep - Steps.FINE_STEPS + 1);
     }
 
-    /** Estimates the memory of the recorded values. */
-    abstract long bytes();
+    /** Estimates the memory of this series, without its labels. */
+    final long bytes() {
+        return BASE_BYTES + (long) Long.BYTES * stepEnds.length + measureHistory();
+    }
 
-    /** Drops all but the newest steps, if that frees much memory. */
-    void keepNewest(int count) {}
+    abstract long measureHistory();
+
+    /** Removes the history that is older than a retention, counted back from a step. */
+    final void trim(Retention retention, long step) {
+        retainedFromStep = Math.max(retainedFromStep, step - retention.steps());
+        trimHistory(retention, step);
+    }
+
+    abstract void trimHistory(Retention retention, long step);
 
     /** Returns how many of the steps have data. Visits only the retained steps, however long the window is. */
     final long countObservedSteps(long first, long last) {

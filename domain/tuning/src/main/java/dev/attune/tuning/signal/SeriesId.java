@@ -1,24 +1,40 @@
 package dev.attune.tuning.signal;
 
+import dev.attune.model.signal.Measurement;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Identifies a series by its metric, instance and labels.
- *
- * @param metric the name, {@code [a-zA-Z_:][a-zA-Z0-9_:.]*}
- * @param instance the id with which the instance reads its configuration
- * @param labels the other labels, by name; they never include the instance, its application or its cohort
- */
-public record SeriesId(String metric, String instance, SortedMap<String, String> labels)
-        implements Comparable<SeriesId> {
-    public SeriesId {
+/** Identifies a series by its metric, instance and labels. Immutable. It is no record, so that stored ids can share their labels. */
+public final class SeriesId implements Comparable<SeriesId> {
+    private final String metric;
+    private final String instance;
+    private final SortedMap<String, String> labels;
+
+    public SeriesId(String metric, String instance, SortedMap<String, String> labels) {
+        this(Collections.unmodifiableSortedMap(new TreeMap<>(labels)), metric, instance);
         if (metric.isEmpty()) throw new IllegalArgumentException("metric: empty (expected: a name)");
         if (instance.isEmpty()) throw new IllegalArgumentException("instance: empty (expected: an id)");
-        labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    }
+
+    private SeriesId(SortedMap<String, String> immutableLabels, String metric, String instance) {
+        this.metric = metric;
+        this.instance = instance;
+        this.labels = immutableLabels;
+    }
+
+    /** Returns an id with labels that never change, without copying them. */
+    static SeriesId sharing(String metric, String instance, SortedMap<String, String> labels) {
+        return new SeriesId(labels, metric, instance);
+    }
+
+    /** Returns the id of a measurement whose sender is known. */
+    public static SeriesId of(Measurement measurement, String instance) {
+        return sharing(measurement.name(), instance, measurement.labels());
     }
 
     public static SeriesId of(String metric, String instance) {
@@ -27,6 +43,25 @@ public record SeriesId(String metric, String instance, SortedMap<String, String>
 
     public static SeriesId of(String metric, String instance, Map<String, String> labels) {
         return new SeriesId(metric, instance, new TreeMap<>(labels));
+    }
+
+    /** Returns the name, {@code [a-zA-Z_:][a-zA-Z0-9_:.]*}. */
+    public String metric() {
+        return metric;
+    }
+
+    /** Returns the id with which the instance reads its configuration. */
+    public String instance() {
+        return instance;
+    }
+
+    /** Returns the other labels, by name. They never include the instance, its application or its cohort. */
+    public SortedMap<String, String> labels() {
+        return labels;
+    }
+
+    SeriesId withMetric(String other) {
+        return sharing(other, instance, labels);
     }
 
     @Override
@@ -48,11 +83,18 @@ public record SeriesId(String metric, String instance, SortedMap<String, String>
         return Boolean.compare(mine.hasNext(), others.hasNext());
     }
 
-    /** Estimates the memory of this id and of the entry that holds it. */
-    long bytes() {
-        long bytes = 320L + metric.length() + instance.length();
-        for (Map.Entry<String, String> each : labels.entrySet())
-            bytes += 130L + each.getKey().length() + each.getValue().length();
-        return bytes;
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SeriesId that && compareTo(that) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(metric, instance, labels);
+    }
+
+    @Override
+    public String toString() {
+        return metric + labels + " of " + instance;
     }
 }

@@ -4,8 +4,10 @@ import com.datadoghq.sketch.ddsketch.DDSketch;
 import dev.attune.tuning.statistic.Moments;
 import dev.attune.tuning.statistic.SeasonalBaseline;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -81,9 +83,7 @@ public final class SignalQuery {
 
     /** Returns whether the selector matches a counter or a histogram. */
     public boolean countsEvents(Selector selector) {
-        return store.stream(selector, fleet, each -> !(each instanceof GaugeSeries))
-                .findAny()
-                .isPresent();
+        return store.anyMatch(selector, fleet, each -> !(each instanceof GaugeSeries));
     }
 
     /** Returns this query as of another time. */
@@ -99,6 +99,35 @@ public final class SignalQuery {
     /** Selects series once, for reading many steps of many instances. */
     public StepTotals totals(Selector selector) {
         return new StepTotals(store.select(selector, fleet), steps);
+    }
+
+    /** Like {@link #totals}, for splitting by route: only of the instances whose routes are being recorded. */
+    public StepTotals routes(Selector selector) {
+        return new StepTotals(store.selectRoutes(selector, fleet), steps);
+    }
+
+    /** Returns whether all routes of an instance are known from the step that ends at this time on. */
+    public boolean hasRoutes(String instance, long firstEndMillis) {
+        return store.hasRoutes(instance, steps.at(firstEndMillis) - 1);
+    }
+
+    /** Returns why the routes of some instances are unknown, and what to do. */
+    public String describeRouteLoss() {
+        return store.describeRouteLoss();
+    }
+
+    /** Returns which series of the selectors were dropped on these instances since a time, and what to do. */
+    public Optional<String> findLoss(List<Selector> selectors, Collection<String> instances, long sinceMillis) {
+        return selectors.stream()
+                .flatMap(each -> store.findLoss(each, instances, steps.at(sinceMillis)).stream())
+                .findFirst();
+    }
+
+    /** Returns a reading that takes the lack of a series for an answer, or a missing one if such series were dropped in the window. */
+    public Reading unlessDropped(Selector selector, long windowMillis, Reading reading) {
+        return store.findLoss(selector, instanceIds(), last - steps.count(windowMillis) + 1)
+                .map(loss -> Reading.missing(selector + ": " + loss, reading.coverage(), reading.instances()))
+                .orElse(reading);
     }
 
     /** Returns the metrics that the application sends. */
@@ -148,14 +177,16 @@ public final class SignalQuery {
             long first = Math.max(series.oldestRetainedStep(), last - steps.count(windowMillis) + 1);
             for (long step = first; step <= last; step++) total += zeroIfNone(series.value(step));
         }
-        return Reading.of(total, lines.coverage(), lines.instances());
+        return unlessDropped(
+                Selector.of("log_template_total"),
+                windowMillis,
+                Reading.of(total, lines.coverage(), lines.instances()));
     }
 
     /** Returns the average over series of gauge means or counter increases; for histograms, the mean observation. */
     public Reading avg(Selector selector, long windowMillis) {
         return read(selector, windowMillis, window -> {
-            if (window.isDistribution())
-                return window.observedSum() / window.merged().getCount();
+            if (window.isDistribution()) return window.observedSum() / window.total();
             return Moments.mean(window.perSeries(window::natural));
         });
     }
@@ -172,7 +203,7 @@ public final class SignalQuery {
 
     /** Returns the smallest value or observation of any instance. */
     public Reading min(Selector selector, long windowMillis) {
-        return read(selector, windowMillis, window -> {
+        return readBins(selector, windowMillis, window -> {
             if (window.isDistribution()) return window.merged().getMinValue();
             return DoubleStream.of(window.points(Series::least)).min().orElse(Double.NaN);
         });
@@ -180,7 +211,7 @@ public final class SignalQuery {
 
     /** Returns the largest value or observation of any instance. */
     public Reading max(Selector selector, long windowMillis) {
-        return read(selector, windowMillis, window -> {
+        return readBins(selector, windowMillis, window -> {
             if (window.isDistribution()) return window.merged().getMaxValue();
             return DoubleStream.of(window.points(Series::greatest)).max().orElse(Double.NaN);
         });
@@ -210,7 +241,7 @@ public final class SignalQuery {
     /** Returns the {@code q}-quantile: of the merged histograms, accurate to 1%, or else of the values of all steps. */
     public Reading quantile(double q, Selector selector, long windowMillis) {
         if (!(q >= 0 && q <= 1)) return Reading.missing("q: " + q + " (expected: 0..1)", 0, 0);
-        return read(selector, windowMillis, window -> {
+        return readBins(selector, windowMillis, window -> {
             if (!window.isDistribution()) return Moments.quantile(window.points(Series::value), q);
             DDSketch merged = window.merged();
             return merged.isEmpty() ? Double.NaN : merged.getValueAtQuantile(q);
@@ -224,7 +255,8 @@ public final class SignalQuery {
         if (below.value() <= 0) return Reading.missing("there were no " + whole, below.coverage(), below.instances());
         // An instance that never failed may not have the series of failures.
         Window above = eventWindow(part, windowMillis);
-        return Reading.of(above.total() / below.value(), below.coverage(), below.instances());
+        return unlessDropped(
+                part, windowMillis, Reading.of(above.total() / below.value(), below.coverage(), below.instances()));
     }
 
     /** Returns the exponentially weighted mean of gauge values or counter increases. */
@@ -318,25 +350,25 @@ public final class SignalQuery {
         return SeasonalBaseline.of(Math.floorDiv(tenMinutes, perDay), before);
     }
 
-    /** Returns the number of series that currently have a value. Never missing. */
+    /** Returns the number of series that currently have a value. Missing only if series were dropped. */
     public Reading count(Selector selector) {
         long alive = store.select(selector, fleet).stream().filter(this::alive).count();
-        return Reading.of((double) alive, 1, (int) alive);
+        return unlessDropped(selector, steps.millis(), Reading.of((double) alive, 1, (int) alive));
     }
 
-    /** Returns the number of connected instances that currently have a value. Never missing. */
+    /** Returns the number of connected instances that currently have a value. Missing only if series were dropped. */
     public Reading instances(Selector selector) {
         long alive = store.select(selector, fleet).stream()
                 .filter(this::alive)
                 .map(series -> series.id.instance())
                 .distinct()
                 .count();
-        return Reading.of((double) alive, 1, (int) alive);
+        return unlessDropped(selector, steps.millis(), Reading.of((double) alive, 1, (int) alive));
     }
 
     /** Returns the observed share of the window, averaged over the instances that should report. Never missing. */
     public Reading coverage(Selector selector, long windowMillis) {
-        Window window = new Window(selector, windowMillis, false);
+        Window window = new Window(selector, windowMillis, Use.VALUES);
         return Reading.of(window.coverage, window.coverage, window.instances);
     }
 
@@ -359,7 +391,11 @@ public final class SignalQuery {
     }
 
     private Reading read(Selector selector, long windowMillis, ToDoubleFunction<Window> value) {
-        return read(selector, new Window(selector, windowMillis, false), value);
+        return read(selector, new Window(selector, windowMillis, Use.VALUES), value);
+    }
+
+    private Reading readBins(Selector selector, long windowMillis, ToDoubleFunction<Window> value) {
+        return read(selector, new Window(selector, windowMillis, Use.BINS), value);
     }
 
     /**
@@ -368,7 +404,7 @@ public final class SignalQuery {
      */
     private Window eventWindow(Selector selector, long windowMillis) {
         boolean exists = LOG_METRICS.contains(selector.metric()) || countsEvents(selector);
-        return new Window(selector, windowMillis, exists);
+        return new Window(selector, windowMillis, exists ? Use.EVENTS : Use.VALUES);
     }
 
     private Reading read(Selector selector, Window window, ToDoubleFunction<Window> value) {
@@ -385,14 +421,11 @@ public final class SignalQuery {
 
     /** Returns the connected instances that the selector does not exclude by id or cohort. */
     private List<String> expected(Selector selector) {
-        List<Selector.Matcher> who = selector.matchers().stream()
-                .filter(each -> each.label().equals("cohort") || each.label().equals("instance"))
-                .toList();
-        Selector anything = new Selector(selector.metric(), who);
+        boolean excludes = selector.matchers().stream().anyMatch(Selector.Matcher::isOfInstance);
         return fleet.cohorts().keySet().stream()
                 .filter(id -> {
-                    if (!who.isEmpty()) checkLimit();
-                    return anything.accepts(SeriesId.of(selector.metric(), id), fleet.cohort(id));
+                    if (excludes) checkLimit();
+                    return selector.acceptsInstance(id, fleet.cohort(id));
                 })
                 .toList();
     }
@@ -405,6 +438,15 @@ public final class SignalQuery {
         double value(Series series, long step);
     }
 
+    /** What a window is read for. */
+    private enum Use {
+        VALUES,
+        /** An instance without the series counts as 0. */
+        EVENTS,
+        /** Histograms may retain their bins for a shorter time than their counts. */
+        BINS
+    }
+
     /** The series of a selector that have enough data in a window. */
     private final class Window {
         final long first;
@@ -413,14 +455,20 @@ public final class SignalQuery {
         final int expected;
         final double coverage;
 
-        Window(Selector selector, long windowMillis, boolean absentIsZero) {
+        Window(Selector selector, long windowMillis, Use use) {
             first = last - steps.count(windowMillis) + 1;
             SortedMap<String, Double> covered = new TreeMap<>();
             List<Series> selected = store.selectConnected(selector, fleet);
-            for (Series series : selected) covered.merge(series.id.instance(), series.coverage(first, last), Math::max);
+            for (Series series : selected) {
+                long usableFrom = use == Use.BINS && series instanceof DistributionSeries histogram
+                        ? histogram.oldestStepWithBins(isLong())
+                        : first;
+                covered.merge(series.id.instance(), series.coverage(first, last, usableFrom), Math::max);
+            }
+            covered.replaceAll((instance, share) -> store.isIncomplete(selector, instance, first) ? 0 : share);
             List<String> candidates = expected(selector);
             for (String instance : candidates)
-                if (absentIsZero
+                if (use == Use.EVENTS
                         && covered.getOrDefault(instance, 0.0) < quality.coverageMin()
                         && store.beganWithoutSeries(selector, selected, instance, first, last))
                     covered.put(instance, 1.0);
@@ -510,34 +558,20 @@ public final class SignalQuery {
             return points.build().toArray();
         }
 
-        /** Returns the sum of the observations, which is exact for windows of less than an hour if the sender reports it. */
+        /** Returns the sum of the observations, which is exact if the sender reports it. */
         double observedSum() {
-            if (last - first + 1 >= Steps.SKETCH_STEPS) return merged().getSum();
             return DoubleStream.of(points(Series::sum)).sum();
         }
 
-        /**
-         * Merges long windows from the one-minute sketches, because those of single steps are retained only for an
-         * hour.
-         */
+        /** Long windows are merged from the bins of minutes, because those of single steps are retained only for an hour. */
+        private boolean isLong() {
+            return last - first + 1 >= Steps.SKETCH_STEPS;
+        }
+
         DDSketch merged() {
-            DDSketch merged = DistributionSeries.empty();
-            boolean byMinutes = last - first + 1 >= Steps.SKETCH_STEPS;
-            for (Series series : used) {
-                if (!(series instanceof DistributionSeries distribution)) continue;
-                if (byMinutes) {
-                    long minutes = steps.minuteOf(last);
-                    for (long m = steps.minuteOf(first); m <= minutes; m++) {
-                        DDSketch minute = distribution.minute(m);
-                        if (minute != null) merged.mergeWith(minute);
-                    }
-                    continue;
-                }
-                for (long step = first; step <= last; step++) {
-                    DDSketch sketch = series.sketch(step);
-                    if (sketch != null) merged.mergeWith(sketch);
-                }
-            }
+            DDSketch merged = Bins.createSketch();
+            for (Series series : used)
+                if (series instanceof DistributionSeries histogram) histogram.addBinsTo(merged, first, last, isLong());
             return merged;
         }
     }

@@ -1,69 +1,50 @@
 package dev.attune.tuning.signal;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the metrics of one application for decisions, in fixed steps and with limits on series, labels and retention.
- * Only series that a selector matches have a history. Of the others, the last value is retained for an hour.
+ * Requests have {@linkplain RequestTotals totals}. Other series have a history only if a selector matches them, and are
+ * otherwise listed for an hour.
  *
  * <p>This is not a time-series database, and it is not durable: after a failover, its windows are incomplete and report
  * that. Not thread-safe. The caller passes the time.
  */
 public final class SignalStore {
+    /** Totals retain at least this many steps, however short memory is. */
+    public static final int TOTAL_STEPS_MIN = 120;
+
     private static final long FUTURE_MILLIS_MAX = 120_000;
     private static final long AGE_MILLIS_MAX = 600_000;
-    private static final int MATCH_COST_MAX = 20_000;
-    private static final String SUM_SUFFIX = "_sum";
-    private static final long DISCOVERY_MILLIS = 3_600_000;
     /** A series without samples for this long may be replaced when the store is full. */
     private static final long IDLE_MILLIS_MAX = 14L * 24 * 3_600_000;
 
-    /** An instance that has sent nothing for this long counts as departed. OpenTelemetry exports once a minute, and announces no shutdown. */
-    private static final long DEPARTED_MILLIS = 130_000;
-
-    /** The server derives these series from log lines, and continues them for an instance that is silent. */
-    private static final String LOG_PREFIX = "log_";
+    private static final Set<String> LOG_TOTALS = Set.of("log_lines_total", "log_new_error_templates");
 
     private final String application;
     private final SignalLimits limits;
     private final Steps steps;
-    private final NavigableMap<String, NavigableMap<SeriesId, Series>> kept = new TreeMap<>();
-    private final NavigableMap<SeriesId, Discovered> discovered = new TreeMap<>();
+    private final StoredSeries stored;
+    private final SeriesFinder finder;
     private final EnumMap<SampleOutcome, Long> admissions = new EnumMap<>(SampleOutcome.class);
-    private final ReportingPeriods reporting;
-    private final ExternalResults external;
-    private Map<String, List<Selector>> wanted = Map.of();
-    private Map<String, List<Selector>> needed = Map.of();
     private Function<String, Set<String>> templateSearch = text -> Set.of();
     private List<Plausible> plausible = List.of();
     private @Nullable RequestMetric requests;
-    private int keptCount;
-    // The times of the last scans of a full store. All samples of a request have the same time, so they share one scan.
-    private long discoveredScanMillis = Long.MIN_VALUE;
-    private long keptScanMillis = Long.MIN_VALUE;
-    private long departedScanMillis = Long.MIN_VALUE;
+    // A full store is scanned once in a step.
+    private long listScanStep = Long.MIN_VALUE;
+    private long idleScanStep = Long.MIN_VALUE;
     private Runnable limitCheck = () -> {};
-    private long bytes;
-    private long keptBytesMax = Long.MAX_VALUE;
-    private long discoveredBytesMax = Long.MAX_VALUE;
-    private long growthBytesMax = Long.MAX_VALUE;
 
     /**
      * @param application the namespace and application whose credential may write here
@@ -72,8 +53,8 @@ public final class SignalStore {
         this.steps = steps;
         this.application = application;
         this.limits = limits;
-        this.external = new ExternalResults(steps);
-        this.reporting = new ReportingPeriods(limits.seriesMax());
+        this.stored = new StoredSeries(application, limits, steps);
+        this.finder = new SeriesFinder(stored, this::checkLimit);
     }
 
     /** Creates a store with the default step. */
@@ -83,7 +64,7 @@ public final class SignalStore {
 
     /** Returns the results of the application's PromQL queries and alerts. */
     public ExternalResults external() {
-        return external;
+        return stored.external;
     }
 
     /** Returns the resolution of this store. */
@@ -120,33 +101,54 @@ public final class SignalStore {
      */
     public record Kept(SeriesId series, Kind kind, long lastAtMillis) {}
 
+    /**
+     * Amounts of memory, for what may use them.
+     *
+     * @param listed the list of series without history
+     * @param routes the routes of a further instance
+     * @param kept other series with history
+     * @param growth totals, the series of policies and guards, and further samples of stored histograms
+     */
+    public record Room(long listed, long routes, long kept, long growth) {
+        static final Room UNLIMITED = new Room(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
     /** Sets the selectors of policies, guards and charts, and drops the series that no longer match any. */
     public void want(List<Selector> selectors, List<Plausible> ranges) {
-        Map<String, List<Selector>> before = wanted;
-        wanted = selectors.stream().collect(Collectors.groupingBy(Selector::metric, TreeMap::new, Collectors.toList()));
+        SelectorSet before = stored.wanted;
+        stored.wanted = new SelectorSet(selectors);
         plausible = List.copyOf(ranges);
-        for (Map.Entry<String, NavigableMap<SeriesId, Series>> metric : kept.entrySet()) {
-            if (Objects.equals(before.get(metric.getKey()), wanted.get(metric.getKey()))) continue;
-            for (Iterator<SeriesId> ids = metric.getValue().keySet().iterator(); ids.hasNext(); ) {
-                SeriesId id = ids.next();
-                if (wants(id)) continue;
-                reporting.interrupt(id.instance());
-                ids.remove();
-                keptCount--;
+        for (String changed : stored.wanted.listChangedMetrics(before)) {
+            stored.catalog.noteNewSelectors(changed);
+            for (String metric : List.of(changed, DistributionSeries.nameHistogram(changed))) {
+                for (Series each : List.copyOf(stored.index.view(metric, null))) {
+                    if (each.role == Series.Role.ROUTE
+                            || stored.wanted.reads(each.id, each instanceof DistributionSeries)) continue;
+                    stored.reporting.interrupt(each.id.instance());
+                    stored.index.remove(each);
+                }
             }
         }
     }
 
-    /** Sets the application's own request metric; null for the usual names. */
-    public void nameRequests(@Nullable RequestMetric metric) {
-        requests = metric;
+    /**
+     * Sets the metrics that get totals.
+     *
+     * @param own the application's own request metric; null for the usual names
+     */
+    public void nameRequests(@Nullable RequestMetric own, List<RequestShape> shapes) {
+        requests = own;
+        stored.requests.setShapes(shapes);
     }
 
-    /** Sets which of the wanted series policies and guards read. These are evicted last, and displace the others. */
+    /** Sets which of the wanted series policies and guards read. Only memory limits them, and only totals are evicted later. */
     public void need(List<Selector> selectors) {
-        Map<String, List<Selector>> before = needed;
-        needed = selectors.stream().collect(Collectors.groupingBy(Selector::metric, TreeMap::new, Collectors.toList()));
-        if (!needed.equals(before)) for (Series each : allKept()) each.needed = matches(needed, each.id);
+        stored.setNeeded(selectors);
+    }
+
+    /** Sets the instances that a rollout compares. Some of each side get their routes recorded. */
+    public void compare(Map<String, ComparisonSide> sides) {
+        stored.requests.compare(sides);
     }
 
     /** Sets the search for the ids of the log templates that contain a text. */
@@ -166,15 +168,19 @@ public final class SignalStore {
     public SampleOutcome offer(String credential, Sample sample, long nowMillis) {
         SampleOutcome admission = admit(credential, sample, nowMillis);
         admissions.merge(admission, 1L, Long::sum);
-        String instance = sample.series().instance();
         if (admission == SampleOutcome.KEPT || admission == SampleOutcome.DISCOVERED)
-            reporting.record(instance, steps.at(nowMillis));
-        else if (isOverBudget(admission) && wants(sample.series())) reporting.interrupt(instance);
+            stored.reporting.record(sample.series().instance(), steps.at(nowMillis));
         return admission;
     }
 
-    private static boolean isOverBudget(SampleOutcome outcome) {
-        return outcome == SampleOutcome.SERIES_BUDGET || outcome == SampleOutcome.MEMORY_BUDGET;
+    /** Notes that log lines of an instance could not be counted for lack of memory. */
+    public void noteDroppedLines(String instance, long nowMillis) {
+        for (String metric : SignalQuery.LOG_METRICS)
+            stored.dropped.record(
+                    SeriesId.of(metric, instance),
+                    DroppedSeries.Reader.TOTALS,
+                    SampleOutcome.MEMORY_BUDGET,
+                    steps.at(nowMillis));
     }
 
     /**
@@ -184,19 +190,12 @@ public final class SignalStore {
      * @param selected the stored series of the selector
      */
     boolean beganWithoutSeries(Selector selector, List<Series> selected, String instance, long first, long last) {
-        if (!reporting.covers(instance, first, last)) return false;
+        if (!stored.reporting.covers(instance, first, last)) return false;
         for (Series series : selected) {
             if (!series.id.instance().equals(instance) || series.endedBy(first)) continue;
             if (series.existedUnstored || steps.at(series.firstAtMillis()) < first) return false;
         }
-        for (SeriesId id : discovered
-                .tailMap(SeriesId.of(selector.metric(), instance), true)
-                .keySet()) {
-            if (!id.metric().equals(selector.metric()) || !id.instance().equals(instance)) break;
-            checkLimit();
-            if (selector.mayAccept(id)) return false;
-        }
-        return true;
+        return !finder.mayHaveMissed(selector, instance, first, first * steps.millis());
     }
 
     private SampleOutcome admit(String credential, Sample sample, long nowMillis) {
@@ -209,209 +208,179 @@ public final class SignalStore {
             if (!isFinite(sample)) return SampleOutcome.NOT_FINITE;
             if (!isPlausible(sample)) return SampleOutcome.IMPLAUSIBLE;
         }
-        addToHistogram(sample);
-        Series series = find(id);
-        if (series == null && !wants(id)) return discover(sample, nowMillis);
+        RequestShape shape = stored.requests.findShape(sample);
+        Series series = shape == null ? stored.index.find(id) : null;
+        boolean isInHistogram = shape == null && addToHistogram(sample);
+        if (shape == null && series == null && !stored.wanted.matches(id)) return discover(sample, nowMillis);
         if (steps.at(sample.atMillis()) < steps.at(nowMillis) - limits.lateStepsMax()) return SampleOutcome.LATE;
-        if (series == null) return addSeries(sample, nowMillis);
+        stored.catalog.noteSample(id, sample.atMillis());
+        if (shape != null) return stored.requests.accept(sample, shape, nowMillis);
+        if (series == null) return isInHistogram ? SampleOutcome.KEPT : addSeries(sample, nowMillis);
         // Other series grow only as time passes.
-        if (sample instanceof Sample.Distribution && bytes > growthBytesMax) return SampleOutcome.MEMORY_BUDGET;
-        long before = series.bytes();
-        SampleOutcome outcome = series.accept(sample);
-        bytes += series.bytes() - before;
-        return outcome;
+        if (sample instanceof Sample.Distribution && !stored.hasRoom(stored.room.growth()))
+            return refuse(id, series.role, series.needed, SampleOutcome.MEMORY_BUDGET, nowMillis);
+        return stored.index.accept(series, sample);
     }
 
-    /** Passes the sum of a histogram, which OTLP and Prometheus report as a counter of its own, to that histogram. */
-    private void addToHistogram(Sample sample) {
+    /** Returns whether the sample is the count or the sum of a stored histogram, and passes a sum to it. */
+    private boolean addToHistogram(Sample sample) {
+        if (!(sample instanceof Sample.Total || sample instanceof Sample.Increase)) return false;
         SeriesId id = sample.series();
-        if (!id.metric().endsWith(SUM_SUFFIX) || id.metric().equals(SUM_SUFFIX)) return;
-        if (!(sample instanceof Sample.Total || sample instanceof Sample.Increase)) return;
-        String metric = id.metric().substring(0, id.metric().length() - SUM_SUFFIX.length());
-        if (!(find(new SeriesId(metric, id.instance(), id.labels())) instanceof DistributionSeries histogram)) return;
-        bytes -= histogram.bytes();
-        histogram.acceptSum(sample);
-        bytes += histogram.bytes();
+        String metric = DistributionSeries.nameHistogram(id.metric());
+        if (metric.equals(id.metric())
+                || !(stored.index.find(id.withMetric(metric)) instanceof DistributionSeries histogram)) return false;
+        if (id.metric().endsWith(DistributionSeries.SUM) && !sample.endsSeries())
+            stored.index.update(histogram, () -> histogram.acceptSum(sample));
+        return true;
     }
 
     /** Returns the names of the counters that hold the sums of the stored histograms. */
     public Set<String> listHistogramSums() {
-        return kept.entrySet().stream()
-                .filter(each -> !each.getValue().isEmpty()
-                        && each.getValue().firstEntry().getValue() instanceof DistributionSeries)
-                .map(each -> each.getKey() + SUM_SUFFIX)
+        return stored.index.metrics().stream()
+                .filter(each -> stored.index.view(each, null).iterator().next() instanceof DistributionSeries)
+                .map(each -> each + DistributionSeries.SUM)
                 .collect(Collectors.toSet());
     }
 
     private SampleOutcome addSeries(Sample sample, long nowMillis) {
         if (sample.endsSeries()) return SampleOutcome.DUPLICATE;
         SeriesId id = sample.series();
-        boolean isNeeded = matches(needed, id);
-        if (keptCount >= limits.seriesMax()) evictDeparted(nowMillis);
-        if (keptCount >= limits.seriesMax() && !(isNeeded && displaceOne()) && !evictIdleSeries(nowMillis))
-            return SampleOutcome.SERIES_BUDGET;
-        Series series = create(sample);
-        series.needed = isNeeded;
-        SampleOutcome outcome = series.accept(sample);
-        long size = id.bytes() + series.bytes();
-        if (bytes + size > keptBytesMax) evictDeparted(nowMillis);
-        // The next eviction makes room for a needed series.
-        if (bytes + size > (isNeeded ? Math.max(keptBytesMax, growthBytesMax) : keptBytesMax))
-            return SampleOutcome.MEMORY_BUDGET;
-        bytes += size;
-        kept.computeIfAbsent(id.metric(), metric -> new TreeMap<>()).put(id, series);
-        keptCount++;
-        series.existedUnstored = discovered.remove(id) != null;
-        return outcome;
+        Series.Role role = LOG_TOTALS.contains(id.metric()) ? Series.Role.TOTAL : Series.Role.PLAIN;
+        boolean isNeeded = stored.needs(id, sample instanceof Sample.Distribution, role);
+        // The next eviction makes room for these.
+        boolean comesFirst = isNeeded || role == Series.Role.TOTAL;
+        long bytesMax = comesFirst ? stored.room.growth() : stored.room.kept();
+        if (stored.index.size() >= limits.seriesMax() || !stored.hasRoom(bytesMax)) stored.dropDeparted(nowMillis);
+        if (!comesFirst && stored.index.size() >= limits.seriesMax() && !evictIdleSeries(nowMillis))
+            return refuse(id, role, false, SampleOutcome.SERIES_BUDGET, nowMillis);
+        if (!stored.hasRoom(bytesMax)) return refuse(id, role, isNeeded, SampleOutcome.MEMORY_BUDGET, nowMillis);
+        Series series = stored.create(id, sample, role);
+        series.existedUnstored = stored.catalog.unlist(id);
+        stored.index.add(series);
+        return stored.index.accept(series, sample);
     }
 
-    private Series create(Sample sample) {
-        if (sample instanceof Sample.Gauge) return new GaugeSeries(sample.series(), steps);
-        if (sample instanceof Sample.Distribution) return new DistributionSeries(sample.series(), steps);
-        return new CounterSeries(sample.series(), steps, sample instanceof Sample.Total);
+    private SampleOutcome refuse(SeriesId id, Series.Role role, boolean isNeeded, SampleOutcome cause, long nowMillis) {
+        DroppedSeries.Reader reader = role == Series.Role.TOTAL
+                ? DroppedSeries.Reader.TOTALS
+                : isNeeded ? DroppedSeries.Reader.POLICIES_AND_GUARDS : DroppedSeries.Reader.QUERIES;
+        stored.dropped.record(id, reader, cause, steps.at(nowMillis));
+        stored.catalog.noteUnlisted(id.metric(), nowMillis);
+        return cause;
     }
 
+    /** Nothing is lost if only the series cannot be listed, as long as the name of its metric is. */
     private SampleOutcome discover(Sample sample, long nowMillis) {
-        if (!discovered.containsKey(sample.series()) && discovered.size() >= limits.discoveredMax()) {
-            if (discoveredScanMillis != nowMillis)
-                discovered.values().removeIf(each -> each.atMillis() < nowMillis - DEPARTED_MILLIS);
-            discoveredScanMillis = nowMillis;
-            if (discovered.size() >= limits.discoveredMax()) return SampleOutcome.SERIES_BUDGET;
+        SeriesId id = sample.series();
+        MetricCatalog catalog = stored.catalog;
+        if (!catalog.contains(id.metric())) {
+            if (catalog.countMetrics() - stored.index.metrics().size() >= limits.discoveredMax())
+                return SampleOutcome.SERIES_BUDGET;
+            if (!stored.hasRoom(stored.room.kept())) return SampleOutcome.MEMORY_BUDGET;
         }
-        if (!discovered.containsKey(sample.series())) {
-            if (bytes + sample.series().bytes() > discoveredBytesMax) return SampleOutcome.MEMORY_BUDGET;
-            bytes += sample.series().bytes();
+        catalog.noteSample(id, sample.atMillis());
+        if (catalog.refresh(id, single(sample), sample.atMillis())) return SampleOutcome.DISCOVERED;
+        if (catalog.countListed() >= limits.discoveredMax() && listScanStep != steps.at(nowMillis)) {
+            listScanStep = steps.at(nowMillis);
+            catalog.unlistBefore(nowMillis - StoredSeries.DEPARTED_MILLIS);
         }
-        discovered.put(sample.series(), new Discovered(sample.series(), single(sample), sample.atMillis()));
+        if (catalog.countListed() < limits.discoveredMax() && stored.hasRoom(stored.room.listed()))
+            catalog.list(stored.labels.share(id), single(sample), sample.atMillis());
+        else catalog.noteUnlisted(id.metric(), sample.atMillis());
         return SampleOutcome.DISCOVERED;
     }
 
-    /** Drops a series of a metric that no policy or guard reads, and returns whether there was one. */
-    private boolean displaceOne() {
-        for (Map.Entry<String, NavigableMap<SeriesId, Series>> metric : kept.entrySet()) {
-            if (needed.containsKey(metric.getKey()) || metric.getValue().isEmpty()) continue;
-            drop(metric.getValue().lastEntry().getValue());
-            return true;
-        }
-        return false;
-    }
-
-    private void drop(Series series) {
-        Objects.requireNonNull(kept.get(series.id.metric())).remove(series.id);
-        reporting.interrupt(series.id.instance());
-        keptCount--;
-        bytes -= series.id.bytes() + series.bytes();
-    }
-
-    /** Drops up to a tenth of the series, starting with the instance that departed first. An idle series of a reporting instance stays. */
-    private void evictDeparted(long nowMillis) {
-        if (departedScanMillis == nowMillis) return;
-        List<Series> sent = allKept();
-        sent.removeIf(each -> each.id.metric().startsWith(LOG_PREFIX));
-        Map<String, Long> heard = new TreeMap<>();
-        for (Series each : sent) heard.merge(each.id.instance(), each.lastAtMillis(), Math::max);
-        ToLongFunction<Series> lastHeard = each -> heard.getOrDefault(each.id.instance(), nowMillis);
-        sent.removeIf(each -> lastHeard.applyAsLong(each) >= nowMillis - DEPARTED_MILLIS);
-        if (sent.isEmpty()) departedScanMillis = nowMillis;
-        sent.stream()
-                .sorted(Comparator.comparingLong(lastHeard))
-                .limit(1 + keptCount / 10)
-                .forEach(this::drop);
-    }
-
     private boolean evictIdleSeries(long nowMillis) {
-        if (keptScanMillis == nowMillis) return false;
-        for (NavigableMap<SeriesId, Series> byId : kept.values()) {
-            for (Iterator<Series> each = byId.values().iterator(); each.hasNext(); ) {
-                Series series = each.next();
-                if (series.lastAtMillis() > nowMillis - IDLE_MILLIS_MAX && !series.endedBy(steps.at(nowMillis)))
-                    continue;
-                each.remove();
-                keptCount--;
-                return true;
-            }
-        }
-        keptScanMillis = nowMillis;
-        return false;
+        if (idleScanStep == steps.at(nowMillis)) return false;
+        idleScanStep = steps.at(nowMillis);
+        for (Series each : stored.index.list())
+            if (each.lastAtMillis() <= nowMillis - IDLE_MILLIS_MAX || each.endedBy(idleScanStep))
+                stored.index.remove(each);
+        return stored.index.size() < limits.seriesMax();
     }
 
     /** Ends all series of a disconnected instance, because its gauge values are no longer valid. */
     public void disconnected(String instance, long nowMillis) {
-        reporting.interrupt(instance);
-        for (NavigableMap<SeriesId, Series> byId : kept.values())
-            for (Series series : byId.values())
-                if (series.id.instance().equals(instance)) series.end(steps.at(nowMillis));
+        stored.reporting.interrupt(instance);
+        for (SeriesIndex index : List.of(stored.index, stored.requests.totals))
+            for (Series series : index.listOf(instance)) series.end(steps.at(nowMillis));
     }
 
-    /** Returns the stored series that a selector matches, sorted by id. */
+    /** Returns the series that answer a selector. */
     List<Series> select(Selector selector, ConnectedInstances fleet) {
-        return stream(selector, fleet, each -> true).toList();
+        return finder.find(selector, fleet, null).toList();
     }
 
     /** Returns the series of a selector on the given instances, or on all if none are given. */
     List<Series> selectConnected(Selector selector, ConnectedInstances fleet) {
-        NavigableMap<SeriesId, Series> byId = kept.get(selector.metric());
-        if (byId != null && fleet.size() == 1) {
-            // Guards read each instance alone, and must not scan the series of all others each time.
-            String instance = fleet.cohorts().firstKey();
-            var own = byId.subMap(
-                    SeriesId.of(selector.metric(), instance), SeriesId.of(selector.metric(), instance + '\0'));
-            return match(own.values().stream(), selector, fleet).toList();
-        }
-        return stream(selector, fleet, each -> fleet.size() == 0 || fleet.contains(each.id.instance()))
+        // Guards read each instance alone, and must not scan the series of all others each time.
+        return finder.find(selector, fleet, fleet.size() == 1 ? fleet.cohorts().firstKey() : null)
+                .filter(each -> fleet.size() == 0 || fleet.contains(each.id.instance()))
                 .toList();
     }
 
-    /** Tests {@code candidate} first, because matching labels is expensive. */
-    Stream<Series> stream(Selector selector, ConnectedInstances fleet, Predicate<Series> candidate) {
-        NavigableMap<SeriesId, Series> byId = kept.get(selector.metric());
-        if (byId == null) return Stream.empty();
-        return match(byId.values().stream().filter(candidate), selector, fleet);
+    List<Series> selectRoutes(Selector selector, ConnectedInstances fleet) {
+        return finder.findRoutes(selector, fleet).toList();
     }
 
-    private Stream<Series> match(Stream<Series> candidates, Selector selector, ConnectedInstances fleet) {
-        checkLimit();
-        return candidates.filter(each -> {
-            if (!selector.matchers().isEmpty()) checkLimit();
-            return selector.accepts(each.id, fleet.cohort(each.id.instance()));
-        });
+    boolean anyMatch(Selector selector, ConnectedInstances fleet, Predicate<Series> condition) {
+        return (fleet.size() == 1
+                        && finder.find(selector, fleet, fleet.cohorts().firstKey())
+                                .anyMatch(condition))
+                || finder.find(selector, fleet, null).anyMatch(condition);
+    }
+
+    boolean hasRoutes(String instance, long firstStep) {
+        return finder.hasRoutes(instance, firstStep);
+    }
+
+    boolean lacksRoutes(Selector selector, String instance, long firstStep) {
+        return finder.lacksRoutes(selector, instance, firstStep);
+    }
+
+    String describeRouteLoss() {
+        return "series of single routes were dropped for " + application
+                + ", and only its totals are complete; raise ATTUNE_HEAP or send fewer series";
+    }
+
+    /** Describes a loss of the selector's series since a step. No instances stands for all. */
+    Optional<String> findLoss(Selector selector, Collection<String> instances, long firstStep) {
+        return finder.findLoss(selector, instances, firstStep);
+    }
+
+    /** Returns whether a limit has cost the instance some of what the selector reads since a step. */
+    boolean isIncomplete(Selector selector, String instance, long firstStep) {
+        return lacksRoutes(selector, instance, firstStep)
+                || findLoss(selector, List.of(instance), firstStep).isPresent();
+    }
+
+    /** Returns a few of the metrics that have lost series since a time. Routes that a total still counts are no loss. */
+    public List<String> listDroppedMetrics(long sinceMillis) {
+        return stored.dropped.listMetrics(steps.at(sinceMillis));
     }
 
     /** Returns whether any series of a metric is stored, whatever its labels. */
     boolean hasSeriesOf(String metric) {
-        NavigableMap<SeriesId, Series> byId = kept.get(metric);
-        return byId != null && !byId.isEmpty();
+        return stored.hasSeriesOf(metric);
     }
 
     /** Returns the names of all metrics that are stored or arrived within the last hour. */
     public SentMetrics metricNames(long nowMillis) {
-        List<SeriesId> series = new ArrayList<>();
-        for (Series each : allKept()) series.add(each.id);
-        for (Discovered each : discovered(nowMillis)) series.add(each.series());
-        return new SentMetrics(series, requests);
+        return new SentMetrics(stored.catalog.listLabels(nowMillis, stored::hasSeriesOf), requests);
     }
 
-    /** Returns whether the metric arrived within the last hour while no selector matched it. */
-    boolean isDiscovered(String metric, long nowMillis) {
-        for (Discovered each : discovered.values())
-            if (each.series().metric().equals(metric) && each.atMillis() >= nowMillis - DISCOVERY_MILLIS) return true;
-        return false;
-    }
-
-    /** Returns the series of the last hour that no selector matches, sorted by name. */
+    /** Returns the listed series of the last hour that no selector matches, sorted by name. */
     public List<Discovered> discovered(long nowMillis) {
-        List<Discovered> recent = new ArrayList<>();
-        for (Discovered each : discovered.values())
-            if (each.atMillis() >= nowMillis - DISCOVERY_MILLIS) recent.add(each);
-        return recent;
+        return stored.catalog.listSeries(nowMillis);
     }
 
-    /** Returns all series with history, sorted by name. */
+    /** Returns all series with history, as a query of their metric reads them, sorted by name. */
     public List<Kept> kept() {
-        List<Kept> all = new ArrayList<>();
-        for (NavigableMap<SeriesId, Series> byId : kept.values())
-            for (Series each : byId.values()) all.add(new Kept(each.id, kind(each), each.lastAtMillis()));
-        return all;
+        ConnectedInstances nobody = ConnectedInstances.of(List.of());
+        return metricNames(Long.MAX_VALUE).labelsByMetric().keySet().stream()
+                .flatMap(metric -> finder.find(new Selector(metric, List.of()), nobody, null))
+                .map(each -> new Kept(each.id, kind(each), each.lastAtMillis()))
+                .toList();
     }
 
     private static Kind kind(Series series) {
@@ -424,30 +393,28 @@ public final class SignalStore {
         return new EnumMap<>(admissions);
     }
 
-    /** Returns the number of series with history. */
+    /** Returns the number of series with history, without the totals of requests. */
     public int seriesCount() {
-        return keptCount;
+        return stored.index.size();
     }
 
     /** Returns the estimated memory of all series, as of the last {@link #measure} plus the samples added since. */
     public long bytes() {
-        return bytes;
+        return stored.bytes();
     }
 
-    /** Sets the sizes of the store up to which it accepts new series that a selector matches, other new series, and samples of stored histograms. */
-    public void limitBytes(long keptMax, long discoveredMax, long growthMax) {
-        growthBytesMax = growthMax;
-        keptBytesMax = keptMax;
-        discoveredBytesMax = discoveredMax;
+    /** Sets by how much the store may grow from now on. */
+    public void limitGrowth(Room free) {
+        long now = bytes();
+        stored.room =
+                new Room(now + free.listed, now + free.routes, now + free.kept, now + Math.max(free.kept, free.growth));
     }
 
-    /** Removes the expired series that no selector matches, and estimates the memory again. */
+    /** Runs once per step: removes what has expired, estimates the memory again, and uses free memory for routes. */
     public void measure(long nowMillis) {
-        reporting.expire(steps.at(nowMillis));
-        discovered.values().removeIf(each -> each.atMillis() < nowMillis - DISCOVERY_MILLIS);
-        bytes = external.bytes();
-        for (SeriesId each : discovered.keySet()) bytes += each.bytes();
-        for (Series each : allKept()) bytes += each.id.bytes() + each.bytes();
+        finder.clearCache();
+        stored.measure(nowMillis);
+        stored.requests.resumeRoutes(nowMillis);
     }
 
     /** Frees memory until the store is no larger than {@code bytesMax}, by each {@link Eviction} in turn. */
@@ -455,53 +422,9 @@ public final class SignalStore {
         for (Eviction eviction : Eviction.values()) shrinkTo(bytesMax, eviction, nowMillis);
     }
 
-    /**
-     * Frees memory towards {@code bytesMax} with one kind of eviction. The series that no selector matches go first,
-     * then those whose last sample is oldest.
-     */
+    /** Frees memory towards {@code bytesMax} with one kind of eviction. The list of series without history goes first. */
     public void shrinkTo(long bytesMax, Eviction eviction, long nowMillis) {
-        if (bytes <= bytesMax) return;
-        discovered.clear();
-        if (eviction == Eviction.OTHER_SERIES) external.shrinkTo(bytesMax / 2);
-        measure(nowMillis);
-        List<Series> silentFirst = allKept();
-        silentFirst.removeIf(each -> each.needed != eviction.needed);
-        silentFirst.sort(Comparator.comparingLong(Series::lastAtMillis));
-        for (Series each : silentFirst) {
-            if (bytes <= bytesMax) return;
-            if (eviction.retainedSteps == 0) {
-                drop(each);
-            } else {
-                bytes -= each.bytes();
-                each.keepNewest(eviction.retainedSteps);
-                bytes += each.bytes();
-            }
-        }
-    }
-
-    private List<Series> allKept() {
-        List<Series> all = new ArrayList<>(keptCount);
-        for (NavigableMap<SeriesId, Series> byId : kept.values()) all.addAll(byId.values());
-        return all;
-    }
-
-    private @Nullable Series find(SeriesId id) {
-        NavigableMap<SeriesId, Series> byId = kept.get(id.metric());
-        return byId == null ? null : byId.get(id);
-    }
-
-    /** Runs for every sample that is not stored. A series that is too expensive to match counts as wanted; queries still match exactly. */
-    private boolean wants(SeriesId id) {
-        return matches(wanted, id);
-    }
-
-    private static boolean matches(Map<String, List<Selector>> selectors, SeriesId id) {
-        long cost = 0;
-        for (Selector selector : selectors.getOrDefault(id.metric(), List.of())) {
-            cost += selector.estimateMatchCost(id);
-            if (cost > MATCH_COST_MAX || selector.mayAccept(id)) return true;
-        }
-        return false;
+        new SeriesEvictor(stored, steps, bytesMax, nowMillis).run(eviction);
     }
 
     private boolean withinLabelBudget(SeriesId id) {
@@ -515,6 +438,8 @@ public final class SignalStore {
     }
 
     private boolean tooLong(String text) {
+        // A character takes at most three bytes.
+        if (3 * text.length() <= limits.labelBytesMax()) return false;
         return text.length() > limits.labelBytesMax()
                 || text.getBytes(StandardCharsets.UTF_8).length > limits.labelBytesMax();
     }

@@ -78,6 +78,16 @@ public record Steps(long millis) {
         return defaultMillis * millis / DEFAULT.millis;
     }
 
+    /** Returns whether two timestamps are as close as those of one report, which can arrive in several parts. */
+    boolean isSameReport(long firstMillis, long secondMillis) {
+        return Math.abs(firstMillis - secondMillis) < millis / 5;
+    }
+
+    /** Returns the first step of a minute. */
+    long firstOfMinute(long minute) {
+        return minute * (60_000 / millis);
+    }
+
     /** Returns the number of the minute that contains a step. */
     long minuteOf(long step) {
         return Math.floorDiv(step, 60_000 / millis);

@@ -48,9 +48,10 @@ final class PeriodComparison {
      */
     private PeriodComparison(
             Traffic own, Traffic other, Traffic earlier, double scale, double earlierScale, boolean hasBaseline) {
-        this.own = own;
-        this.other = other;
-        this.earlier = earlier;
+        boolean byRoute = own.knowsRoutes() && other.knowsRoutes();
+        this.own = byRoute ? own : own.withoutRoutes();
+        this.other = byRoute ? other : other.withoutRoutes();
+        this.earlier = byRoute ? earlier : earlier.withoutRoutes();
         this.scale = scale;
         this.earlierScale = earlierScale;
         this.hasBaseline = hasBaseline;
@@ -231,6 +232,7 @@ final class PeriodComparison {
     /** A client may call only some instances, so a group needs no more successes than it plausibly had before. */
     private double expectSuccesses(String route) {
         double expected = scale * countSuccesses(other, route);
+        if (!earlier.knowsRoutes() && !route.equals(Traffic.ALL)) return expected;
         double before = countSuccesses(earlier, route);
         double most = earlierScale * (before + 2 * StrictMath.sqrt(before) + 2);
         return most < expected ? most : expected;

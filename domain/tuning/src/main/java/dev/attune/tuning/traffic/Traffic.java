@@ -20,9 +20,15 @@ public final class Traffic {
     private final Map<String, Responses> byRoute;
     private final Responses total;
     private final double exposure;
+    private final boolean knowsRoutes;
 
     /** @param exposure the number of steps, summed over the instances */
     public Traffic(Map<String, Responses> byRoute, double exposure) {
+        this(byRoute, exposure, true);
+    }
+
+    private Traffic(Map<String, Responses> byRoute, double exposure, boolean knowsRoutes) {
+        this.knowsRoutes = knowsRoutes;
         this.byRoute = Collections.unmodifiableMap(new LinkedHashMap<>(byRoute));
         this.exposure = exposure;
         Responses sum = Responses.NONE;
@@ -37,7 +43,17 @@ public final class Traffic {
             part.byRoute.forEach((route, responses) -> byRoute.merge(route, responses, Responses::plus));
             exposure += part.exposure;
         }
-        return new Traffic(byRoute, exposure);
+        Traffic sum = new Traffic(byRoute, exposure);
+        return parts.stream().allMatch(Traffic::knowsRoutes) ? sum : sum.withoutRoutes();
+    }
+
+    /** Returns the same responses as if their routes were unknown. */
+    public Traffic withoutRoutes() {
+        return new Traffic(Map.of(UNMATCHED, total), exposure, false);
+    }
+
+    boolean knowsRoutes() {
+        return knowsRoutes;
     }
 
     static Traffic sumNewest(List<Traffic> steps, int count) {
@@ -80,6 +96,7 @@ public final class Traffic {
 
     /** Returns how many times longer these requests took than they would have in another group; NaN without a common route. */
     double measureSlowness(Traffic other) {
+        if (knowsRoutes != other.knowsRoutes) return withoutRoutes().measureSlowness(other.withoutRoutes());
         double actual = 0;
         double expected = 0;
         for (String route : routes()) {

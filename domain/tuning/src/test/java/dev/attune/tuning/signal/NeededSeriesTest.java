@@ -17,7 +17,7 @@ class NeededSeriesTest {
     private static final long STEP = 10_000;
     private static final Selector WAIT = Selector.of("wait_seconds");
 
-    private final SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
+    private SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
 
     @Test
     void theMeanOfAHistogram_isItsReportedSumOverItsCount() {
@@ -38,6 +38,25 @@ class NeededSeriesTest {
     }
 
     @Test
+    void countAndSumOfAHistogram_areAnsweredWithoutSeriesOfTheirOwn() {
+        Selector count = Selector.of("wait_seconds_count");
+        Selector sum = Selector.of("wait_seconds_sum");
+        store.want(List.of(WAIT, count, sum), List.of());
+        for (int step = 0; step < 8; step++) {
+            // The counters keep the history that they had with the histogram.
+            if (step == 6) store.want(List.of(count, sum), List.of());
+            offer(new Sample.Distribution(
+                    SeriesId.of("wait_seconds", "a"), at(step), new double[] {0.158}, new double[] {100}, false));
+            offer(new Sample.Total(SeriesId.of(count.metric(), "a"), at(step), 100.0 * step));
+            offer(new Sample.Total(SeriesId.of(sum.metric(), "a"), at(step), 19.5 * step));
+        }
+
+        assertThat(store.seriesCount()).isEqualTo(1);
+        assertThat(query(List.of("a"), 8).rate(count, 5 * STEP).value()).isEqualTo(10);
+        assertThat(query(List.of("a"), 8).increase(sum, 5 * STEP).value()).isCloseTo(97.5, within(1e-4));
+    }
+
+    @Test
     @Tag("full")
     void withAThousandInstancesInTheDefaultMemory_theSeriesOfAPolicyStay() {
         long limit = 65 << 20;
@@ -49,7 +68,8 @@ class NeededSeriesTest {
         double[] values = {0.002, 0.02, 0.2};
         double[] counts = {5, 20, 5};
         for (int step = 0; step < 40; step++) {
-            store.limitBytes(limit, limit / 2, limit + limit / 4);
+            long free = limit - store.bytes();
+            store.limitGrowth(new SignalStore.Room(free - limit / 2, free, free, free + limit / 4));
             for (String id : instances) {
                 for (int route = 0; route < 6; route++)
                     offer(new Sample.Distribution(
@@ -89,6 +109,7 @@ class NeededSeriesTest {
 
     @Test
     void podsThatLeaveWithoutNotice_makeRoomForNewOnes() {
+        store = new SignalStore("orders", new SignalLimits(5_000, 5_000, 200, 128, 2));
         store.want(List.of(WAIT), List.of());
         SeriesId rare = SeriesId.of("wait_seconds", "steady", Map.of("uri", "/rare"));
         offer(new Sample.Gauge(rare, at(0), 1));

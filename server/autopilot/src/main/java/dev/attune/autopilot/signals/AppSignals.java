@@ -3,6 +3,7 @@ package dev.attune.autopilot.signals;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
+import dev.attune.tuning.policy.GuardMetrics;
 import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.Eviction;
 import dev.attune.tuning.signal.RequestMetric;
@@ -13,6 +14,7 @@ import dev.attune.tuning.signal.SeriesId;
 import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.SignalStore.Plausible;
+import dev.attune.tuning.signal.SignalStore.Room;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.template.LogSignals;
 import dev.attune.tuning.template.LogTemplate;
@@ -26,6 +28,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -41,6 +44,7 @@ final class AppSignals {
     private static final long LINE_FUTURE_MILLIS_MAX = 120_000;
     private static final int SOURCES_MAX = 2_000;
     private static final long SILENT_MILLIS = 3_600_000;
+    private static final long DROPPED_MILLIS = 300_000;
     private static final int WATCHES_MAX = 32;
     private static final int BASE_BYTES = 8 << 10;
     private static final int SOURCE_BYTES = 400;
@@ -49,7 +53,7 @@ final class AppSignals {
     private static final int TEMPLATE_EXCERPT_LENGTH = 120;
     private static final String VERSION = "service.version";
 
-    private final SignalScope scope;
+    private final String name;
     private final long sinceMillis;
     private final SignalStore store;
     private final LogTemplates templates;
@@ -65,30 +69,24 @@ final class AppSignals {
     private long logCounterBytes;
     private int idLengthMax;
     private volatile long heardMillis;
+    private volatile List<String> droppedMetrics = List.of();
+    private @Nullable RequestMetric requests;
 
     /** One subscriber's count of new errors, with the sides of its comparison. */
     private record Watching(NewErrors errors, Map<String, ComparisonSide> cohorts) {}
 
     AppSignals(SignalScope scope, Steps steps, long nowMillis) {
-        this.scope = scope;
+        this.name = scope.toString();
         this.sinceMillis = nowMillis;
         this.heardMillis = nowMillis;
-        this.store = new SignalStore(scope.toString(), SignalLimits.DEFAULT, steps);
-        this.templates = new LogTemplates(scope.toString());
+        this.store = new SignalStore(name, SignalLimits.DEFAULT, steps);
+        this.templates = new LogTemplates(name);
         this.logs = new LogSignals(templates);
         this.deployments = new Deployments(nowMillis);
         store.want(interests.selectors(), List.of());
+        store.nameRequests(null, GuardMetrics.listRequestShapes(null));
         store.searchTemplatesWith(templates::findContaining);
     }
-
-    /**
-     * How many more bytes an application may take.
-     *
-     * @param kept for series that a selector matches, and for log lines
-     * @param discovered for all other series
-     * @param growth for further samples of stored histograms
-     */
-    record Room(long kept, long discovered, long growth) {}
 
     long sinceMillis() {
         return sinceMillis;
@@ -102,12 +100,20 @@ final class AppSignals {
      */
     synchronized IngestResult take(SignalBatch batch, String instance, boolean joined, Room room, long nowMillis) {
         heardMillis = nowMillis;
-        limitStore(room);
+        store.limitGrowth(room);
         EnumMap<SampleOutcome, Long> outcomes = new EnumMap<>(SampleOutcome.class);
-        for (Measurement each : batch.measurements()) outcomes.merge(offer(each, instance, nowMillis), 1L, Long::sum);
+        // Histograms go first, so that their counts and sums are not taken for counters of their own.
+        for (boolean histograms : new boolean[] {true, false})
+            for (Measurement each : batch.measurements())
+                if (each.value() instanceof Measurement.Histogram == histograms)
+                    outcomes.merge(offer(each, instance, nowMillis), 1L, Long::sum);
         long counted = 0;
         // A line can add a template, and counters for its instance.
-        if (room.kept > 0) for (LogLine each : batch.lines()) if (count(each, instance, nowMillis)) counted++;
+        if (room.kept() > 0 || (joined && room.growth() > 0)) {
+            for (LogLine each : batch.lines()) if (count(each, instance, nowMillis)) counted++;
+        } else if (!batch.lines().isEmpty() && !instance.isEmpty()) {
+            store.noteDroppedLines(instance, nowMillis);
+        }
         idLengthMax = Math.max(idLengthMax, batch.source().instance().length());
         if (joined) unconnected.remove(instance);
         else if (counted > 0 || unconnected.containsKey(instance)) unconnected.put(instance, nowMillis);
@@ -119,23 +125,19 @@ final class AppSignals {
                 joined,
                 nowMillis,
                 taken,
-                room.kept > 0 ? SOURCES_MAX : Math.max(1, Math.min(SOURCES_MAX, sources.size())));
+                room.kept() > 0 ? SOURCES_MAX : Math.max(1, Math.min(SOURCES_MAX, sources.size())));
         SignalOrigin source = batch.source();
-        long versionBytesMax = deployments.bytes() + Math.max(0, joined ? room.kept : room.discovered);
+        long versionBytesMax = deployments.bytes() + Math.max(0, joined ? room.kept() : room.listed());
         deployments.recordVersion(source.door(), instance, source.attributes().getOrDefault(VERSION, ""), nowMillis);
         deployments.shrinkTo(versionBytesMax);
         return taken;
     }
 
-    private void limitStore(Room room) {
-        store.limitBytes(store.bytes() + room.kept, store.bytes() + room.discovered, store.bytes() + room.growth);
-    }
-
     private SampleOutcome offer(Measurement measured, String instance, long nowMillis) {
         if (instance.isEmpty()) return SampleOutcome.NO_INSTANCE;
-        SeriesId series = new SeriesId(measured.name(), instance, measured.labels());
+        SeriesId series = SeriesId.of(measured, instance);
         long at = measured.atMillis() == 0 ? nowMillis : measured.atMillis();
-        return store.offer(scope.toString(), sample(series, at, measured.value()), nowMillis);
+        return store.offer(name, sample(series, at, measured.value()), nowMillis);
     }
 
     private static Sample sample(SeriesId series, long at, Measurement.Value value) {
@@ -181,10 +183,11 @@ final class AppSignals {
 
     /** Runs once per step: converts the log counts to samples, and removes expired selectors. */
     synchronized void step(Room room, long nowMillis) {
-        limitStore(room);
-        logs.take(nowMillis, each -> store.offer(scope.toString(), each, nowMillis));
+        store.limitGrowth(room);
+        logs.take(nowMillis, each -> store.offer(name, each, nowMillis));
         if (interests.expire(nowMillis)) applyInterests();
         store.measure(nowMillis);
+        droppedMetrics = store.listDroppedMetrics(nowMillis - DROPPED_MILLIS);
         canaryErrors.expire(nowMillis);
         unconnected.entrySet().removeIf(each -> {
             boolean silent = each.getValue() < nowMillis - SILENT_MILLIS;
@@ -218,7 +221,7 @@ final class AppSignals {
         long target = bytes() - bytes;
         // A series is larger than its counter, so most of these counters have no series.
         if (logCounterBytes > store.bytes()) dropLogCounters();
-        deployments.shrinkTo(deployments.bytes() + target - bytes());
+        if (eviction.losesData()) deployments.shrinkTo(deployments.bytes() + target - bytes());
         store.shrinkTo(store.bytes() + target - bytes(), eviction, nowMillis);
     }
 
@@ -229,6 +232,15 @@ final class AppSignals {
         logs.dropTemplateCounters();
         canaryErrors.expire(Long.MAX_VALUE);
         measureLogs();
+    }
+
+    /** Returns a few of the metrics that lost series in the five minutes before the last step. Does not wait for a query. */
+    List<String> droppedMetrics() {
+        return droppedMetrics;
+    }
+
+    synchronized void compare(Map<String, ComparisonSide> sides) {
+        store.compare(sides);
     }
 
     long heardMillis() {
@@ -253,7 +265,10 @@ final class AppSignals {
     }
 
     synchronized void nameRequests(@Nullable RequestMetric metric) {
-        store.nameRequests(metric);
+        if (Objects.equals(requests, metric)) return;
+        requests = metric;
+        store.nameRequests(metric, GuardMetrics.listRequestShapes(metric));
+        applyInterests();
     }
 
     /** Replaces the selectors of an owner. */
@@ -310,7 +325,7 @@ final class AppSignals {
 
     synchronized void deployed(String version, Room room, long nowMillis) {
         heardMillis = nowMillis;
-        long bytesMax = deployments.bytes() + Math.max(0, room.kept);
+        long bytesMax = deployments.bytes() + Math.max(0, room.kept());
         deployments.recordDeployment(version, nowMillis);
         deployments.shrinkTo(bytesMax);
     }

@@ -11,6 +11,7 @@ import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.SignalStore.Plausible;
+import dev.attune.tuning.signal.SignalStore.Room;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.verdict.StageEvidence.NewError;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ public final class LeaderSignalStore {
     // At that limit, an application is evicted if it has sent nothing for this long and nobody uses its metrics.
     private static final long SILENT_MILLIS = 600_000;
     private static final int QUERIES_DIVISOR = 4;
+    // Old history and routes make way until this part of the pool is free for new series.
+    private static final int RESERVE_DIVISOR = 10;
 
     private final Roster roster;
     private final LongSupplier nanoTime;
@@ -165,6 +168,8 @@ public final class LeaderSignalStore {
     public void compare(SignalScope scope, Map<String, ComparisonSide> sides) {
         if (sides.isEmpty()) compared.remove(scope);
         else compared.put(scope, new TreeMap<>(sides));
+        AppSignals signals = applications.get(scope);
+        if (signals != null) signals.compare(sides);
     }
 
     /** Starts counting, by comparison side, the error lines of templates that were unknown before a time. */
@@ -233,25 +238,27 @@ public final class LeaderSignalStore {
     }
 
     /** Applies a change within the free memory, and counts what it adds. */
-    private void grow(AppSignals signals, Consumer<AppSignals.Room> change) {
+    private void grow(AppSignals signals, Consumer<Room> change) {
         long before = signals.bytes();
         change.accept(room(before));
         held.resize(Math.max(0, bytes.addAndGet(signals.bytes() - before)));
     }
 
     /**
-     * Series that no selector matches get only half of the pool. A small application may grow even when the pool is
-     * full: the next {@link #step} takes the memory from the largest one. Stored histograms may overdraw the pool until
-     * then, so that they have no gaps.
+     * The list of series without history stops growing at half of the pool, and further instances get no routes beyond three
+     * quarters. A small application may grow even when the pool is full: the next {@link #step} takes the memory from the
+     * largest one. Totals, needed series and stored histograms may overdraw the pool until then, so that they have no gaps.
      */
-    private AppSignals.Room room(long applicationBytes) {
+    private Room room(long applicationBytes) {
         long limit = memory.limit();
         long used = bytes.get();
         long overdrawn = limit + limit / 4;
         long guaranteed = limit / (2L * Math.max(1, applications.size())) - applicationBytes;
-        return new AppSignals.Room(
-                Math.max(limit - used, used < overdrawn ? guaranteed : 0),
+        long ownShare = used < overdrawn ? guaranteed : 0;
+        return new Room(
                 limit / 2 - used,
+                Math.max(limit - limit / 4 - used, ownShare / 2),
+                Math.max(limit - used, ownShare),
                 Math.max(overdrawn - used, Math.min(guaranteed, limit + limit / 2 - used)));
     }
 
@@ -290,9 +297,9 @@ public final class LeaderSignalStore {
         queries.expire(nowMillis);
         warmUps.expire(nowMillis);
         all.forEach(each -> grow(each, room -> each.step(room, nowMillis)));
-        long excess = measure() - memory.limit();
+        long reserve = memory.limit() / RESERVE_DIVISOR;
+        long excess = measure() - (memory.limit() - reserve);
         if (excess <= 0) return;
-        memory.countRefusal();
         Map<AppSignals, Long> sizes = new HashMap<>();
         all.forEach(each -> sizes.put(each, each.bytes()));
         all.sort(Comparator.comparing(each -> sizes.getOrDefault(each, 0L), Comparator.reverseOrder()));
@@ -300,8 +307,9 @@ public final class LeaderSignalStore {
         for (Eviction eviction : Eviction.values()) {
             for (AppSignals each : all) {
                 long before = each.bytes();
-                long wanted = Math.min(excess, before - guaranteed);
+                long wanted = Math.min(eviction.losesData() ? excess - reserve : excess, before - guaranteed);
                 if (wanted <= 0) continue;
+                if (eviction.losesData()) memory.countRefusal();
                 each.shrinkBy(wanted, eviction, nowMillis);
                 excess -= before - each.bytes();
             }

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.signals;
 
+import dev.attune.tuning.policy.GuardMetrics;
 import dev.attune.tuning.signal.Selector;
 import dev.attune.tuning.signal.SignalStore.Plausible;
 import java.util.ArrayList;
@@ -14,11 +15,8 @@ import java.util.Set;
  * they are removed, and those of user queries for an hour. The store's series limit still applies. Not thread-safe.
  */
 final class SeriesAllowlist {
-    /** The series that are always recorded, under their most common names. */
+    /** The series that are always recorded, apart from requests, under their most common names. */
     private static final List<Selector> USUAL = List.of(
-            Selector.of("http_server_requests_seconds"),
-            Selector.of("http_server_request_duration_seconds"),
-            Selector.of("http_request_duration_seconds"),
             Selector.of("log_lines_total"),
             Selector.of("log_template_total"),
             Selector.of("log_new_error_templates"),
@@ -48,6 +46,13 @@ final class SeriesAllowlist {
             Selector.of("adapter_caffeine_max"),
             Selector.of("up"));
 
+    private static final List<Selector> REQUESTS = GuardMetrics.listRequestShapes(null).stream()
+            .flatMap(each -> each.metric().selectors().stream())
+            .toList();
+
+    /** The totals of requests answer these, also with their shortest history. */
+    private static final Set<Selector> OF_DEFAULT_GUARDS = Set.copyOf(GuardMetrics.listHttpSelectors());
+
     /** Starts the owner names of users' queries. */
     static final String QUERY_PREFIX = "tile/";
 
@@ -72,6 +77,7 @@ final class SeriesAllowlist {
 
     List<Selector> selectors() {
         Set<Selector> all = new LinkedHashSet<>(USUAL);
+        all.addAll(REQUESTS);
         for (Interest each : byOwner.values()) all.addAll(each.selectors);
         return List.copyOf(all);
     }
@@ -82,6 +88,7 @@ final class SeriesAllowlist {
                 .filter(each -> !each.getKey().startsWith(QUERY_PREFIX))
                 .flatMap(each -> each.getValue().selectors.stream())
                 .distinct()
+                .filter(each -> !OF_DEFAULT_GUARDS.contains(each))
                 .toList();
     }
 

@@ -139,6 +139,12 @@ final class SignalQueryHandler implements Function<Bytes, Bytes> {
                 Metric metric = metrics.computeIfAbsent(each.series().metric(), none -> new Metric());
                 add(metric, each.series().instance(), each.series().labels().keySet(), each.atMillis());
             }
+            // A full store lists only the names of further metrics.
+            store.metricNames(now).labelsByMetric().forEach((name, labels) -> {
+                if (!metrics.containsKey(name)
+                        && kept.stream().noneMatch(each -> each.metric().equals(name)))
+                    add(metrics.computeIfAbsent(name, none -> new Metric()), "", labels, 0);
+            });
             Map<String, Long> taken = new LinkedHashMap<>();
             store.admissions()
                     .forEach((outcome, count) -> taken.put(outcome.name().toLowerCase(Locale.ROOT), count));

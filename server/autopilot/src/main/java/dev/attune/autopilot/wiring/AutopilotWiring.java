@@ -7,6 +7,7 @@ import dev.attune.autopilot.prometheus.ExternalGuardCheck;
 import dev.attune.autopilot.prometheus.ExternalQueryPoller;
 import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.scrape.Scraper;
+import dev.attune.autopilot.signals.DroppedMetrics;
 import dev.attune.autopilot.signals.LogLineRoutes;
 import dev.attune.autopilot.signals.SessionSignalSink;
 import dev.attune.autopilot.signals.SignalNode;
@@ -30,6 +31,7 @@ import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.autopilot.Proposals;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.RolloutParts;
 import java.time.Clock;
@@ -84,6 +86,11 @@ final class AutopilotWiring implements Autopilot {
     @Override
     public InstanceMetricSink metricSink() {
         return new SessionSignalSink(access);
+    }
+
+    @Override
+    public ProblemSource droppedMetrics() {
+        return new DroppedMetrics(signals.signals());
     }
 
     @Override

@@ -58,17 +58,34 @@ class SignalMemoryTest {
     }
 
     @Test
-    void seriesThatNobodyAsksFor_areDroppedAtTheLimitAndLeaveRoomForOthers() {
+    void seriesThatNobodyAsksFor_areKnownOnlyByNameAtTheLimitAndLeaveRoomForOthers() {
         IngestResult last = IngestResult.NOTHING;
         for (int app = 0; app < 10; app++)
             last = send("app" + app, "queue_length", 1_000, Measurement.Gauge.of(1), NOW);
 
-        assertThat(last.measurements()).containsEntry(SampleOutcome.MEMORY_BUDGET, 1_000L);
-        assertThat(last.why()).contains("ATTUNE_HEAP");
+        assertThat(last.measurements()).containsOnlyKeys(SampleOutcome.DISCOVERED);
+        var listing = store.ask(new SignalScope("prod", "app9"), NOW, LeaderSignalStore.View::store);
+        assertThat(listing.metricNames(NOW).contains("queue_length")).isTrue();
+        assertThat(listing.discovered(NOW)).isEmpty();
         assertThat(share.used()).isLessThanOrEqualTo(LIMIT);
         assertThat(send("orders", "process_cpu_usage", 10, Measurement.Gauge.of(1), NOW)
                         .refused())
                 .isZero();
+    }
+
+    @Test
+    void seriesBeyondTheLimit_areReportedToTheSenderAndTheDoctor() {
+        send("small", "up", 1, Measurement.Gauge.of(1), NOW);
+        assertThat(send("orders", "up", 4_000, Measurement.Gauge.of(1), NOW).why())
+                .contains("ATTUNE_HEAP");
+        store.step(NOW);
+
+        assertThat(new DroppedMetrics(store).find(NOW)).singleElement().satisfies(problem -> {
+            assertThat(problem.finding().subject()).isEqualTo("prod/orders");
+            assertThat(problem.finding().toString()).contains("ADVICE", "such as of up", "ATTUNE_HEAP");
+        });
+        store.step(NOW + 6 * 60_000);
+        assertThat(new DroppedMetrics(store).find(NOW + 6 * 60_000)).isEmpty();
     }
 
     @Test
@@ -238,12 +255,12 @@ class SignalMemoryTest {
 
     @Test
     void growingHistograms_areCountedAtOnce_andDoNotInterruptASmallApplication() {
-        String metric = "http_server_requests_seconds";
+        String metric = "hikaricp_connections_usage_seconds";
         double[] buckets = IntStream.range(0, 4_096).asDoubleStream().toArray();
         var narrow = Measurement.Histogram.of(new double[] {1}, new double[] {1}, true);
         var wide = Measurement.Histogram.of(buckets, buckets, true);
         send("small", metric, 1, wide, NOW);
-        assertThat(share.used()).isGreaterThan(64 << 10);
+        assertThat(share.used()).isGreaterThan(4_096L * Double.BYTES);
         send("large", metric, 70, narrow, NOW);
 
         assertThat(send("large", metric, 70, wide, NOW + 1).refused()).isPositive();
@@ -279,13 +296,14 @@ class SignalMemoryTest {
         Measurement.Value latency = Measurement.Histogram.of(new double[] {0.001, 1}, new double[] {1, 1}, false);
         for (int step = 0; step < 200; step++) {
             long now = NOW + step * Steps.DEFAULT.millis();
-            assertThat(send("orders", "http_server_requests_seconds", 4, latency, now)
+            assertThat(send("orders", "http_server_requests_seconds", 400, latency, now)
                             .refused())
                     .isZero();
             store.step(now);
             assertThat(share.used()).isLessThanOrEqualTo(LIMIT);
         }
-        assertThat(share.refused()).isPositive();
+        assertThat(share.used()).isGreaterThan(LIMIT / 2);
+        assertThat(share.refused()).isZero();
     }
 
     @Test

@@ -359,6 +359,7 @@ public final class AttuneNode implements AutoCloseable {
                         new UnmatchedRules(
                                 new KeyspaceClient(core.keyspace()),
                                 files.pipeline().rules()));
+        problems.local().add("metrics", autopilot.droppedMetrics());
         problems.addRollouts(rollouts);
         problems.mount(table, leader);
         tuning.start(table, leader::every);

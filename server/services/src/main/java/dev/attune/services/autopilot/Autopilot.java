@@ -2,6 +2,7 @@ package dev.attune.services.autopilot;
 
 import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.MetricsText;
+import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.RolloutParts;
 import java.util.Map;
@@ -12,6 +13,9 @@ public interface Autopilot {
     GuardCheck guardCheck();
 
     InstanceMetricSink metricSink();
+
+    /** Returns the check for applications whose series this node has dropped. */
+    ProblemSource droppedMetrics();
 
     /** Sets the servers that run the PromQL of guards and policies, by environment. */
     void usePrometheus(Map<String, PrometheusServer> servers);

@@ -1,0 +1,36 @@
+package dev.attune.autopilot.signals;
+
+import dev.attune.api.health.Finding;
+import dev.attune.services.problems.OpenProblem;
+import dev.attune.services.problems.ProblemScope;
+import dev.attune.services.problems.ProblemSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the applications whose series a limit of this node's store has cost recently. Thread-safe. */
+public final class DroppedMetrics implements ProblemSource {
+    private final LeaderSignalStore signals;
+
+    public DroppedMetrics(LeaderSignalStore signals) {
+        this.signals = signals;
+    }
+
+    @Override
+    public List<OpenProblem> find(long nowMillis) {
+        List<OpenProblem> found = new ArrayList<>();
+        for (SignalScope scope : signals.applications()) {
+            List<String> metrics = signals.application(scope).droppedMetrics();
+            if (metrics.isEmpty()) continue;
+            found.add(new OpenProblem(
+                    ProblemScope.ofApplication(scope.environment(), scope.application()),
+                    Finding.advice(
+                            "metrics-dropped",
+                            scope.toString(),
+                            "Series of " + scope + " were dropped in the last 5 minutes, such as of "
+                                    + String.join(", ", metrics) + ". Guards and policies that read them wait.",
+                            "Raise ATTUNE_HEAP, or send fewer series. To see what it sends: attune metrics list "
+                                    + scope)));
+        }
+        return found;
+    }
+}

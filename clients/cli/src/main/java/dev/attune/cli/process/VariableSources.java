@@ -62,9 +62,10 @@ public record VariableSources(
                 for (String key : keys.add(own))
                     if (own.getOrDefault(key, "").contains(MaskedSecrets.MASK)
                             && (snapshot.maskedKeys().contains(key) || MaskedSecrets.isIn(file)))
-                        masked.add(key + MaskedSecrets.describeImport(file, key));
+                        masked.add(MaskedSecrets.describe(
+                                key + MaskedSecrets.describeImport(file, key), MaskedSecrets.findSource(file, key)));
             } else if (isDotenv(name, !named.isEmpty())) {
-                if (MaskedSecrets.isIn(file)) masked.add(name);
+                MaskedSecrets.find(List.of(file)).ifPresent(masked::add);
                 parseDotenv(file.text())
                         .ifPresentOrElse(variables -> dotenv.put(name, variables), () -> unreadable.add(name));
             }
@@ -74,10 +75,7 @@ public record VariableSources(
                 dotenv,
                 unreadable,
                 dataFiles,
-                masked.stream()
-                        .findFirst()
-                        .filter(key -> level.get().enables(Behavior.UNREADABLE_SECRETS_FAIL))
-                        .map(MaskedSecrets::describe));
+                masked.stream().findFirst().filter(any -> level.get().enables(Behavior.UNREADABLE_SECRETS_FAIL)));
     }
 
     /** A variant such as {@code .env.example} counts only if it is named. */

@@ -12,6 +12,7 @@ import dev.attune.model.config.NewPlaceholders;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.session.UpdateHeader;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -272,9 +273,20 @@ public final class ConfigSnapshot {
 
     /** Returns the value of a key, or null. Fails with {@code PERMISSION_DENIED} for a masked key. */
     @Nullable String read(String key) {
-        if (maskedKeys.contains(key))
-            throw new AttuneException(ErrorCode.PERMISSION_DENIED, MaskedSecrets.describe(key + describeImport(key)));
+        if (maskedKeys.contains(key)) throw new AttuneException(ErrorCode.PERMISSION_DENIED, describeMasked(key));
         return keys.get(key);
+    }
+
+    /** Returns the error message for a masked key. */
+    String describeMasked(String key) {
+        String source = received.values().stream()
+                .sorted(Comparator.comparing(
+                        file -> file.keys() == null || !file.keys().containsKey(key)))
+                .map(file -> MaskedSecrets.findSource(file, key))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse("");
+        return MaskedSecrets.describe(key + describeImport(key), source);
     }
 
     private String describeImport(String key) {

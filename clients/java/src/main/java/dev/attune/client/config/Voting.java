@@ -1,6 +1,5 @@
 package dev.attune.client.config;
 
-import dev.attune.model.config.MaskedSecrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +81,7 @@ final class Voting {
     /** Like {@link #ask(ConfigChange)}, but calls only these validators. */
     String ask(ConfigChange change, List<ConfigGuard> validators) {
         Optional<String> masked = findMaskedKey(change.before(), change.after());
-        if (masked.isPresent()) return MaskedSecrets.describe(masked.get());
+        if (masked.isPresent()) return change.after().describeMasked(masked.get());
         for (ConfigGuard each : validators) {
             String reason = reasonOf(() -> each.veto(change));
             if (!reason.isEmpty()) return change.maskValues(reason);

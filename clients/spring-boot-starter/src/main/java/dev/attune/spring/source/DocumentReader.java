@@ -71,7 +71,7 @@ final class DocumentReader {
     private static Map<String, Object> hideMasks(FileContent content, Map<String, Object> values) {
         if (MaskedSecrets.isIn(content))
             values.replaceAll((name, value) -> value.toString().contains(MaskedSecrets.MASK)
-                    ? UnreadableSecrets.placeholder(name, content.file() + MaskedSecrets.describeImport(content, name))
+                    ? UnreadableSecrets.placeholder(name, content)
                     : value);
         return values;
     }

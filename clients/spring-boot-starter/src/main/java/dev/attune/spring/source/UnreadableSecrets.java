@@ -2,6 +2,7 @@ package dev.attune.spring.source;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
 
 /**
@@ -11,17 +12,23 @@ import dev.attune.model.config.MaskedSecrets;
 final class UnreadableSecrets {
     private static final String PREFIX = "attune.unreadable-secret ";
 
+    private static final char SEPARATOR = '|';
+
     private UnreadableSecrets() {}
 
     /** Returns the placeholder for a key of a file. */
-    static String placeholder(String key, String file) {
-        return "${" + PREFIX + (key + " in " + file).replaceAll("[:${}\\\\]", "_") + "}";
+    static String placeholder(String key, FileContent file) {
+        String name = key + " in " + file.file() + MaskedSecrets.describeImport(file, key);
+        return "${" + PREFIX + (name + SEPARATOR + MaskedSecrets.findSource(file, key)).replaceAll("[:${}\\\\]", "_")
+                + "}";
     }
 
     /** Fails with {@code PERMISSION_DENIED} if {@code name} is that of such a placeholder. */
     static void refuse(String name) {
-        if (name.startsWith(PREFIX))
+        int end = name.startsWith(PREFIX) ? name.lastIndexOf(SEPARATOR) : -1;
+        if (end > 0)
             throw new AttuneException(
-                    ErrorCode.PERMISSION_DENIED, MaskedSecrets.describe(name.substring(PREFIX.length())));
+                    ErrorCode.PERMISSION_DENIED,
+                    MaskedSecrets.describe(name.substring(PREFIX.length(), end), name.substring(end + 1)));
     }
 }

@@ -1,9 +1,11 @@
 package dev.attune.config.release;
 
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.ReleaseKind;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The author, message, time and options of a release.
@@ -17,6 +19,7 @@ import java.util.Set;
  * @param kind the kind of the release, if new content is published
  * @param mayReadSecrets whether the author is known to have the permission to read the secrets of the file
  * @param exemptions the rules that the author skips, and has the permission to skip
+ * @param permissions null if the contents are not from a request, or were checked when they were stored in a change
  */
 public record ReleaseMetadata(
         String author,
@@ -26,7 +29,8 @@ public record ReleaseMetadata(
         long rollout,
         ReleaseKind kind,
         boolean mayReadSecrets,
-        Set<Exemption> exemptions) {
+        Set<Exemption> exemptions,
+        @Nullable AuthorPermissions permissions) {
     /** Accepts any current release as the base. */
     public static final long ANY_BASE = -1;
 
@@ -47,15 +51,27 @@ public record ReleaseMetadata(
 
     public ReleaseMetadata(
             String author, String message, long timeMillis, long baseRelease, long rollout, ReleaseKind kind) {
-        this(author, message, timeMillis, baseRelease, rollout, kind, false, Set.of());
+        this(author, message, timeMillis, baseRelease, rollout, kind, false, Set.of(), null);
     }
 
     public ReleaseMetadata withMayReadSecrets(boolean allowed) {
-        return new ReleaseMetadata(author, message, timeMillis, baseRelease, rollout, kind, allowed, exemptions);
+        return new ReleaseMetadata(
+                author, message, timeMillis, baseRelease, rollout, kind, allowed, exemptions, permissions);
     }
 
     public ReleaseMetadata withExemptions(Set<Exemption> granted) {
-        return new ReleaseMetadata(author, message, timeMillis, baseRelease, rollout, kind, mayReadSecrets, granted);
+        return new ReleaseMetadata(
+                author, message, timeMillis, baseRelease, rollout, kind, mayReadSecrets, granted, permissions);
+    }
+
+    public ReleaseMetadata withPermissions(@Nullable AuthorPermissions held) {
+        return new ReleaseMetadata(
+                author, message, timeMillis, baseRelease, rollout, kind, mayReadSecrets, exemptions, held);
+    }
+
+    /** Returns whether the author is known to have the permission to read the secrets of the file's whole application. */
+    public boolean mayReadAllSecrets(Coordinate file) {
+        return mayReadSecrets && permissions != null && permissions.readsAllSecrets(file);
     }
 
     public boolean has(Exemption exemption) {
@@ -64,19 +80,36 @@ public record ReleaseMetadata(
 
     /** Returns a copy for delivery by this rollout. */
     public ReleaseMetadata by(long number) {
-        return new ReleaseMetadata(author, message, timeMillis, baseRelease, number, kind, mayReadSecrets, exemptions);
+        return new ReleaseMetadata(
+                author, message, timeMillis, baseRelease, number, kind, mayReadSecrets, exemptions, permissions);
     }
 
     /** Returns a copy that marks the release as made by a tuning policy. */
     public ReleaseMetadata byPolicy() {
         return new ReleaseMetadata(
-                author, message, timeMillis, baseRelease, rollout, ReleaseKind.TUNING, mayReadSecrets, exemptions);
+                author,
+                message,
+                timeMillis,
+                baseRelease,
+                rollout,
+                ReleaseKind.TUNING,
+                mayReadSecrets,
+                exemptions,
+                permissions);
     }
 
     /** Returns a copy that marks all edits as parts of a rollback, including deletions and whole contents. */
     public ReleaseMetadata asRollback() {
         return new ReleaseMetadata(
-                author, message, timeMillis, baseRelease, rollout, ReleaseKind.ROLLBACK, mayReadSecrets, exemptions);
+                author,
+                message,
+                timeMillis,
+                baseRelease,
+                rollout,
+                ReleaseKind.ROLLBACK,
+                mayReadSecrets,
+                exemptions,
+                permissions);
     }
 
     public ReleaseMetadata {

@@ -208,7 +208,10 @@ final class ManagementRoutes implements Routes {
     }
 
     private static AttuneException refuseSecret(Coordinate file, String key) {
-        return new AttuneException(ErrorCode.PERMISSION_DENIED, MaskedSecrets.describe(key + " in " + file.file()));
+        return new AttuneException(
+                ErrorCode.PERMISSION_DENIED,
+                MaskedSecrets.describe(
+                        key + " in " + file.file(), file.environment() + "/" + file.application() + "/" + file.file()));
     }
 
     private Reply namespaces(Request request) {

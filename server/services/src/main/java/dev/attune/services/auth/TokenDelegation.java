@@ -55,7 +55,8 @@ final class TokenDelegation {
         if (caller.may(Permission.ADMIN)) return;
         for (Grant grant : token.scope().grants()) {
             Set<Verb> needed = EnumSet.copyOf(grant.verbs());
-            needed.removeIf(verb -> caller.rights().allowsAll(verb, grant));
+            // An observer is a reader without a vote.
+            needed.removeIf(verb -> caller.rights().allowsAll(verb == Verb.OBSERVE ? Verb.READ : verb, grant));
             Set<Verb> managing = listVerbsToManage(token, grant);
             if (!caller.rights().allowsTogether(managing, grant)) needed.addAll(managing);
             if (!needed.isEmpty())
@@ -80,7 +81,7 @@ final class TokenDelegation {
                 || !scope.grants().stream().allMatch(each -> VERBS.containsAll(each.verbs())))
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED,
-                    "A delegated token can have only grants of read, read-secret, observe and report on files.");
+                    "A delegated token can have only grants of read, read-secret, observe and report on files. A slash in its name makes a token a delegated one.");
         for (Grant each : scope.grants())
             if (!UnknownName.isWellFormed(each.application()))
                 throw new AttuneException(

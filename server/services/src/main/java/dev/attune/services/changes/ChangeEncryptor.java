@@ -4,10 +4,12 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
@@ -16,6 +18,8 @@ import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.EditResolver;
+import dev.attune.services.secrets.CopiedSecrets;
+import dev.attune.services.secrets.GrantedPermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +41,7 @@ record ChangeEncryptor(KeyspaceClient reads, EditResolver resolver) {
         List<Text> encrypted = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             requireSize(given.size(), bytes);
-            Text done = encrypt(files.get(i), given.get(i), i == 0 ? ReadLevel.LINEARIZABLE : ReadLevel.STALE);
+            Text done = encrypt(caller, files.get(i), given.get(i), i == 0 ? ReadLevel.LINEARIZABLE : ReadLevel.STALE);
             long growth = (long) done.text().size() - given.get(i).text().size();
             bytes += growth;
             // The ciphertext is retained twice.
@@ -47,7 +51,7 @@ record ChangeEncryptor(KeyspaceClient reads, EditResolver resolver) {
         return encrypted;
     }
 
-    private Text encrypt(Coordinate file, Text given, ReadLevel level) {
+    private Text encrypt(Principal caller, Coordinate file, Text given, ReadLevel level) {
         Optional<KeyValue> found =
                 reads.one(FileSettings.key(file.environment(), file.application(), file.file()), level);
         if (given.edit().delete()) return given;
@@ -55,7 +59,15 @@ record ChangeEncryptor(KeyspaceClient reads, EditResolver resolver) {
                 found.map(each -> FileSettings.decode(each.value())).orElse(FileSettings.NONE);
         SettingsEdit edited = given.edit().settings();
         Format format = (edited == null ? stored : edited.after()).formatOf(file.file());
-        return given.withContent(resolver.encryptSecrets(file, format, given.text(), given.plaintext(), level));
+        Document content = resolver.encryptSecrets(file, format, given.text(), given.plaintext(), level);
+        Text encrypted = given.withContent(content);
+        CopiedSecrets.find(
+                        new GrantedPermissions(caller.rights()),
+                        file,
+                        content.withSuppliedSecrets(encrypted.suppliedSecrets()),
+                        () -> Bytes.EMPTY)
+                .ifPresent(copied -> copied.requirePermitted(reads));
+        return encrypted;
     }
 
     static void requireSize(int files, long bytes) {

@@ -17,6 +17,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -28,6 +29,7 @@ import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.outcomes.ReleaseOutcome;
 import dev.attune.services.outcomes.ReleaseOutcomes;
 import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.secrets.SecretAccess;
 import dev.attune.services.secrets.SecretRead;
 import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
@@ -39,6 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,7 +159,7 @@ public final class FileService {
         return Documents.findKeys(file.file(), format, text, NodeLimits.parsing())
                 .map(keys -> {
                     Map<String, String> revealed = secrets.revealed(file, keys, caller.rights());
-                    List<String> read = Secrets.findReadableKeys(file, keys, caller.rights());
+                    List<String> read = Secrets.findKeys(keys, Secrets.writtenIn(file, caller.rights()));
                     if (!read.isEmpty()) secretReads.recordIfEnabled(caller, List.of(new SecretRead(file, 0, read)));
                     return revealed;
                 });
@@ -193,13 +197,16 @@ public final class FileService {
         return secrets.sealed(file, value);
     }
 
-    /** Decrypts an encrypted value of the file. Fails with {@code INVALID_ARGUMENT} if it cannot be decrypted. */
+    /** Decrypts an encrypted value, which may be from another file. Fails with {@code INVALID_ARGUMENT} if it cannot be decrypted. */
     public String opened(Principal caller, Coordinate file, String sealed) {
         caller.require(file, Verb.READ_SECRET);
         if (!Secrets.tokens(sealed).equals(List.of(sealed)))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "value: not sealed (expected: {sealed:…})");
+        Predicate<MatchResult> access = new SecretAccess(reads, file.environment(), caller.rights()).orUnstored(file);
+        if (!Secrets.hasSecret(sealed, access))
+            throw new AttuneException(ErrorCode.PERMISSION_DENIED, MaskedSecrets.describe("value"));
         try {
-            String plaintext = secrets.reveal(file, sealed, caller.rights());
+            String plaintext = secrets.revealIf(file, sealed, access);
             secretReads.recordIfEnabled(caller, List.of(new SecretRead(file, 0, List.of())));
             return plaintext;
         } catch (AttuneException e) {

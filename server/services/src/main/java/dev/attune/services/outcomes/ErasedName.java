@@ -29,8 +29,15 @@ public record ErasedName(long lastRelease) {
     }
 
     /** Returns whether a release number is from before the file's application or environment was erased. */
-    static boolean covers(StoreView view, Coordinate file, long release) {
+    public static boolean covers(StoreView view, Coordinate file, long release) {
         return view.getAll(List.of(key(file.environment(), ""), key(file.environment(), file.application()))).stream()
                 .anyMatch(each -> release <= readLastRelease(each));
+    }
+
+    /** Returns whether the file's application was erased after a revision. */
+    public static boolean isErasedAfter(StoreView view, Coordinate file, long revision) {
+        return view.get(key(file.environment(), file.application()))
+                .filter(each -> each.modRevision() > revision)
+                .isPresent();
     }
 }

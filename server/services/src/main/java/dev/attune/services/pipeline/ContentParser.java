@@ -107,8 +107,11 @@ final class ContentParser {
         if (metadata.mayReadSecrets() && snapshot.current() > 0) {
             for (long number : snapshot.present().served()) {
                 StoredRelease served = snapshot.readRelease(number);
-                if (hasSecrets(served))
-                    ExposedSecrets.requireNone(secrets, file, expandSecretReferences(file, served), document);
+                if (!hasSecrets(served)) continue;
+                Bytes readable = metadata.mayReadAllSecrets(file)
+                        ? expandSecretReferences(file, served)
+                        : served.release().text();
+                ExposedSecrets.requireNone(secrets, file, readable, document);
             }
         }
         return ServedFormat.requireKnownEscapes(snapshot, content, document);

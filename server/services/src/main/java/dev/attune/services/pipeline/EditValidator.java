@@ -3,6 +3,7 @@ package dev.attune.services.pipeline;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.layers.KeySet;
+import dev.attune.config.release.AuthorPermissions;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayDraft;
@@ -30,6 +31,7 @@ import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Plan.Exposure;
 import dev.attune.services.pipeline.Plan.PlannedEdit;
+import dev.attune.services.secrets.CopiedSecrets;
 import dev.attune.services.undo.Direction;
 import dev.attune.services.undo.RollbackHistory;
 import java.util.ArrayList;
@@ -67,7 +69,7 @@ final class EditValidator {
             return validateAudience(resolved, set.ruleName(), set.rule());
         if (edit instanceof FileEdit.DropCanary drop) return validateAudience(resolved, drop.ruleName(), null);
         if (edit instanceof FileEdit.ReleaseCanary release) return validateCanaryRelease(resolved, release);
-        return validateContent(resolved, pending);
+        return validateContent(resolved, batch.metadata().permissions(), pending);
     }
 
     /** Checks the schemas that depend on several files of a batch, and returns the conditions under which the result holds. */
@@ -90,13 +92,20 @@ final class EditValidator {
         return imports.check();
     }
 
-    private PlannedEdit validateContent(ResolvedEdit resolved, PendingFiles pending) {
+    private PlannedEdit validateContent(
+            ResolvedEdit resolved, @Nullable AuthorPermissions author, PendingFiles pending) {
         FileSnapshot snapshot = resolved.snapshot();
         Document document = resolved.newContent().orElseThrow().parse();
         FilePlanner.Content content =
                 new FilePlanner.Content(document, resolved.tuning().values());
         TxnAttachments checked = noteFormatChange(
                 snapshot, document.format(), content.sha256(), checker.check(snapshot, document, pending));
+        if (author != null)
+            CopiedSecrets.find(author, snapshot.file(), document, snapshot::readCurrentContent)
+                    .ifPresent(copied -> {
+                        snapshot.view().beforeWaiting();
+                        copied.requirePermitted(store);
+                    });
         TxnAttachments bound = resolved.storesFormat()
                 ? checked.with(snapshot.storeSettings()).withForcedRelease()
                 : noteDeclaration(resolved, checked);

@@ -20,6 +20,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
+import dev.attune.model.text.TextFile;
 import dev.attune.services.checks.ServedFormat;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileSnapshot;
@@ -38,6 +39,7 @@ import dev.attune.tuning.policy.TuningPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -58,24 +60,28 @@ import org.jspecify.annotations.Nullable;
 final class RolloutRules {
     private final Secrets secrets;
     private final PolicyFiles policies;
-    private final boolean mayReadSecrets;
+    // Null for an unknown author.
+    private final @Nullable ReleaseMetadata metadata;
     private final Supplier<CompatibilityLevel> level;
 
     RolloutRules(Secrets secrets, PolicyFiles policies, Supplier<CompatibilityLevel> level) {
-        this(secrets, policies, level, false);
+        this(secrets, policies, level, null);
     }
 
     private RolloutRules(
-            Secrets secrets, PolicyFiles policies, Supplier<CompatibilityLevel> level, boolean mayReadSecrets) {
+            Secrets secrets,
+            PolicyFiles policies,
+            Supplier<CompatibilityLevel> level,
+            @Nullable ReleaseMetadata metadata) {
         this.level = level;
         this.secrets = secrets;
         this.policies = policies;
-        this.mayReadSecrets = mayReadSecrets;
+        this.metadata = metadata;
     }
 
     /** Returns rules that compare secrets by their plaintext if the author may read them. */
     RolloutRules forAuthor(ReleaseMetadata metadata) {
-        return new RolloutRules(secrets, policies, level, metadata.mayReadSecrets());
+        return new RolloutRules(secrets, policies, level, metadata);
     }
 
     /** Returns the rollout policy that applies to a change of a file: the slowest of those that name a changed key. */
@@ -101,7 +107,7 @@ final class RolloutRules {
     private void warnOfUncoveredKey(
             Plan plan, FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
         try {
-            new RolloutRules(secrets, policies, () -> CompatibilityLevel.NEWEST, mayReadSecrets)
+            new RolloutRules(secrets, policies, () -> CompatibilityLevel.NEWEST, metadata)
                     .findAmong(plan, snapshot, content, found)
                     .ifPresent(missed -> RequestWarnings.add(
                             WarningCode.UNPROTECTED,
@@ -159,6 +165,19 @@ final class RolloutRules {
         }
     }
 
+    private boolean mayReadSecrets() {
+        return metadata != null && metadata.mayReadSecrets();
+    }
+
+    /** Selects the encrypted values that the author may compare. Those of other files need the permission for the whole application. */
+    private Predicate<String> selectReadable(FileSnapshot snapshot, Optional<Document> content) {
+        if (metadata == null || !metadata.mayReadSecrets()) return any -> false;
+        if (metadata.mayReadAllSecrets(snapshot.file())) return any -> true;
+        Set<String> own = new HashSet<>(Secrets.tokens(TextFile.shown(snapshot.readCurrentContent())));
+        content.ifPresent(next -> own.addAll(Secrets.tokens(next.text())));
+        return own::contains;
+    }
+
     /** Compares the values that instances get, one application at a time. */
     private List<PolicyRollout> findByValues(
             Plan plan, FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
@@ -170,9 +189,10 @@ final class RolloutRules {
                 .map(each -> each.file().application())
                 .distinct()
                 .toList();
+        Predicate<String> readable = selectReadable(snapshot, content);
         for (String application : applications) {
             EffectiveChange change = new EffectiveChange(
-                    value -> secrets.toComparable(snapshot.file(), value, mayReadSecrets), snapshot, next);
+                    value -> secrets.toComparable(snapshot.file(), value, readable), snapshot, next);
             change.load(application, name -> coversMore() ? bindPending(plan, name) : List.of());
             boolean imported = change.loadsChangedFile()
                     && !application.equals(snapshot.file().application());
@@ -272,13 +292,13 @@ final class RolloutRules {
                         new ProfileKey("", KeyPatterns.WHOLE_FILE),
                         whole.text().isEmpty()
                                 ? Digests.sha256(whole.bytes())
-                                : secrets.toComparable(file, whole.text(), mayReadSecrets)));
+                                : secrets.toComparable(file, whole.text(), any -> mayReadSecrets())));
         for (Part part : content.map(Document::documents).orElse(List.of())) {
             if (profilesOnly && part.isForAll()) continue;
             String profiles = String.valueOf(part.profiles());
             part.keys()
                     .forEach((key, value) -> values.put(
-                            new ProfileKey(profiles, key), secrets.toComparable(file, value, mayReadSecrets)));
+                            new ProfileKey(profiles, key), secrets.toComparable(file, value, any -> mayReadSecrets())));
         }
         return values;
     }

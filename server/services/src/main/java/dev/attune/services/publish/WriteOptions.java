@@ -9,6 +9,7 @@ import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FreeText;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.secrets.GrantedPermissions;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -74,6 +75,8 @@ public record WriteOptions(
     /** Fails unless the caller has the permissions for the exemptions. */
     ReleaseMetadata toMetadata(Principal caller, Coordinate file, Clock clock) {
         if (exemptions.contains(Exemption.EMERGENCY)) caller.require(file, Verb.EMERGENCY);
-        return new ReleaseMetadata(caller.name(), message, clock.millis(), baseRelease).withExemptions(exemptions);
+        return new ReleaseMetadata(caller.name(), message, clock.millis(), baseRelease)
+                .withExemptions(exemptions)
+                .withPermissions(new GrantedPermissions(caller.rights()));
     }
 }

@@ -3,6 +3,7 @@ package dev.attune.services.rollouts;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.config.change.Change;
 import dev.attune.config.instance.FleetView;
+import dev.attune.config.release.AuthorPermissions;
 import dev.attune.config.release.Cohort;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
@@ -70,6 +71,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Starts, reads and controls rollouts, without checking permissions. Any node can serve any call. Blocks. */
 public final class RolloutOperations {
@@ -112,13 +114,24 @@ public final class RolloutOperations {
      * otherwise.
      */
     public RolloutRecord start(String environment, RolloutRequest request, RolloutRequest.Source source, String who) {
+        return start(environment, request, source, who, null);
+    }
+
+    /** Starts a rollout of contents from a request, which may copy only the secrets that these permissions allow. */
+    RolloutRecord start(
+            String environment,
+            RolloutRequest request,
+            RolloutRequest.Source source,
+            String who,
+            @Nullable AuthorPermissions permissions) {
         RolloutWebhook.checkUrl(request.webhook());
         Futures.await(RolloutWebhook.requirePermitted(reads, environment, request.webhook()));
         Set<Guarded> checked = new HashSet<>();
         Started started = transactions.run(view -> {
             RolloutRequest.Load load = source.load();
-            ReleaseMetadata metadata =
-                    new ReleaseMetadata(who, request.message(), clock.millis(), ReleaseMetadata.ANY_BASE);
+            ReleaseMetadata metadata = new ReleaseMetadata(
+                            who, request.message(), clock.millis(), ReleaseMetadata.ANY_BASE)
+                    .withPermissions(permissions);
             Batch batch =
                     new Batch(load.items(), metadata, load.change().isEmpty() ? Clearance.ROLLOUT : Clearance.FULL);
             ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE

@@ -17,6 +17,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.secrets.GrantedPermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -99,7 +100,12 @@ public final class RolloutService {
         for (FileEdit each : files)
             if (each instanceof FileEdit.RollBack) caller.require(each.file(), Verb.ROLLBACK);
             else caller.require(each.file(), Verb.EDIT, Verb.RELEASE);
-        return rollouts.start(environment, how, RolloutRequest.Source.of(files), caller.name());
+        return rollouts.start(
+                environment,
+                how,
+                RolloutRequest.Source.of(files),
+                caller.name(),
+                new GrantedPermissions(caller.rights()));
     }
 
     /** Returns the rollouts of an environment that the caller may see, newest first. */

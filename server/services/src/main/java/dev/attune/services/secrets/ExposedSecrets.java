@@ -21,7 +21,7 @@ public final class ExposedSecrets {
     public static void requireNone(Secrets secrets, Coordinate file, Bytes released, Document content) {
         String old = TextFile.shown(released);
         List<String> plaintexts = SecretSyntax.findEncrypted(old).stream()
-                .map(each -> secrets.toComparable(file, each, true))
+                .map(each -> secrets.toComparable(file, each, any -> true))
                 .map(ExposedSecrets::removeQuoting)
                 .filter(each -> each.length() >= LENGTH_MIN)
                 .distinct()

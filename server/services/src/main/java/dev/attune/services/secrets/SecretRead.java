@@ -1,6 +1,5 @@
 package dev.attune.services.secrets;
 
-import dev.attune.access.FilePermissions;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -43,7 +42,7 @@ public record SecretRead(Coordinate file, long release, List<String> keys, List<
     public record Imported(String key, String application, String fingerprint) {}
 
     /** Returns the read of a delivered content. Its layers also disclose the secrets that it overrides. */
-    public static SecretRead of(Coordinate file, FileContent content, FilePermissions permissions) {
+    public static SecretRead of(Coordinate file, FileContent content, SecretAccess access) {
         Map<String, String> keys = Objects.requireNonNullElse(content.keys(), Map.of());
         Set<Imported> found = new LinkedHashSet<>();
         BiConsumer<String, String> collect = (key, value) -> {
@@ -51,7 +50,7 @@ public record SecretRead(Coordinate file, long release, List<String> keys, List<
                 SecretSyntax.ENCRYPTED
                         .matcher(value)
                         .results()
-                        .filter(each -> Secrets.mayRead(file, each.group(2), permissions))
+                        .filter(access)
                         .forEach(each -> found.add(new Imported(key, each.group(2), toFingerprint(each.group()))));
         };
         keys.forEach(collect);
@@ -63,8 +62,7 @@ public record SecretRead(Coordinate file, long release, List<String> keys, List<
             Set<String> own = listFingerprints(content.text());
             found.removeIf(each -> own.contains(each.fingerprint));
         }
-        return new SecretRead(
-                file, content.release(), Secrets.findReadableKeys(file, keys, permissions), List.copyOf(found));
+        return new SecretRead(file, content.release(), Secrets.findKeys(keys, access), List.copyOf(found));
     }
 
     static Set<String> listFingerprints(Bytes content) {

@@ -57,7 +57,7 @@ public final class SecretReadLog {
 
     /** Records the read of those secrets of a content that the caller may read, if there are any. */
     public void recordReadable(Principal caller, Coordinate file, FileContent content) {
-        SecretRead read = SecretRead.of(file, content, caller.rights());
+        SecretRead read = SecretRead.of(file, content, new SecretAccess(reads, file.environment(), caller.rights()));
         if (!read.keys().isEmpty()) record(caller, read);
     }
 

@@ -4,7 +4,6 @@ import static dev.attune.config.format.SecretSyntax.ENCRYPTED;
 import static dev.attune.config.format.SecretSyntax.ENCRYPTED_START;
 
 import dev.attune.access.FilePermissions;
-import dev.attune.access.Verb;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
@@ -28,6 +27,7 @@ import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,11 +144,6 @@ public final class Secrets {
                 decrypt(file, content.format(), content.bytes(), each -> supplied.contains(each.group())));
     }
 
-    /** Returns the content with the secrets that a caller may read in plaintext. Other secrets stay encrypted. */
-    public Bytes decryptReadable(Coordinate file, Bytes content, FilePermissions permissions) {
-        return decrypt(file, Format.of(file.file()), content, each -> mayRead(file, each, permissions));
-    }
-
     private Bytes decrypt(Coordinate file, Format format, Bytes content, Predicate<MatchResult> selected) {
         Function<MatchResult, Optional<Bytes>> plaintext =
                 each -> selected.test(each) ? cipher.decryptBytes(file.environment(), each) : Optional.empty();
@@ -164,20 +159,25 @@ public final class Secrets {
      * Returns the value with an ID in place of each secret, because comparing plaintexts would confirm a guess. A secret gets a new ID
      * when it is entered, and keeps its ID in a key rotation.
      *
-     * @param mayRead whether the caller may read the file's secrets; those of its application are then decrypted instead
+     * @param readable the encrypted values that the caller may read; those of the file's application are decrypted instead
      */
-    public String toComparable(Coordinate file, String value, boolean mayRead) {
+    public String toComparable(Coordinate file, String value, Predicate<String> readable) {
         return replace(
                 value,
-                each -> mayRead && each.group(2).equals(file.application())
+                each -> readable.test(each.group()) && each.group(2).equals(file.application())
                         ? cipher.decrypt(file.environment(), each).orElse(each.group())
                         : cipher.identify(file.environment(), each));
     }
 
     /** Returns the content as a caller with these permissions may see it. Fails as {@link #reveal} does. */
     public Bytes revealContent(Coordinate file, Format format, Bytes content, @Nullable FilePermissions permissions) {
-        if (SecretSyntax.isOneEncryptedValue(content)) return revealBytes(file, matchWhole(content), permissions);
-        return substitute(file, format, content, encrypted -> reveal(file, encrypted, permissions));
+        return revealContentIf(file, format, content, writtenIn(file, permissions));
+    }
+
+    private Bytes revealContentIf(Coordinate file, Format format, Bytes content, Predicate<MatchResult> readable) {
+        if (SecretSyntax.isOneEncryptedValue(content)) return revealBytes(file, matchWhole(content), readable);
+        return substitute(file, format, content, encrypted -> revealBytes(file, encrypted, readable)
+                .toUtf8());
     }
 
     private static MatchResult matchWhole(Bytes content) {
@@ -239,12 +239,18 @@ public final class Secrets {
     /**
      * Returns the content with the values of environment {@code from}, or of another application, encrypted for the file.
      *
+     * @param access returns the caller's access to the secrets of an environment
      * @param copied receives the new ciphertexts, whose plaintext the caller may read
      * @throws AttuneException {@code FAILED_PRECONDITION} when this node cannot decrypt a value, {@code
      *     PERMISSION_DENIED} when the caller may not read the secrets of its origin
      */
     public Bytes reencryptFrom(
-            String from, Coordinate file, Bytes content, FilePermissions permissions, Consumer<String> copied) {
+            String from,
+            Coordinate file,
+            Bytes content,
+            Function<String, Predicate<MatchResult>> access,
+            Consumer<String> copied) {
+        Map<String, Predicate<MatchResult>> readable = new HashMap<>();
         return rewrite(content, encrypted -> {
             if (isUsableIn(file, encrypted)) return encrypted.group();
             Optional<Bytes> local = cipher.decryptBytes(file.environment(), encrypted);
@@ -257,11 +263,11 @@ public final class Secrets {
                                     + " environment other than " + from + " (expected: write the value as {secret}…,"
                                     + " or add that key from the other cluster's file secret-keys to the file of every"
                                     + " node here)"));
-            if (!permissions.allows(Verb.READ_SECRET, origin, encrypted.group(2), file.file()))
+            if (!readable.computeIfAbsent(origin, access).test(encrypted))
                 throw new AttuneException(
                         ErrorCode.PERMISSION_DENIED,
                         locate(file, content, encrypted) + ": a secret of " + origin + "/" + encrypted.group(2)
-                                + ", which you may not read (expected: a token with the permission read-secret there,"
+                                + ", which you may not read (expected: a token with the permission read-secret on the file that stores it,"
                                 + " or the value written as {secret}…)");
             String application = belongsTo(file, encrypted) ? encrypted.group(2) : file.application();
             String copy = cipher.encrypt(file.environment(), application, plaintext);
@@ -300,59 +306,53 @@ public final class Secrets {
                         () -> "line " + TextPosition.of(document.text(), offset).line());
     }
 
-    /** Returns the update of an application as a caller with these permissions may see it. */
-    public ConfigUpdate revealed(
-            String environment, String application, ConfigUpdate update, FilePermissions permissions) {
+    /** Returns the update of an application as a caller may see it. */
+    public ConfigUpdate revealed(String environment, String application, ConfigUpdate update, SecretAccess access) {
         if (update.files().stream().allMatch(file -> findEncrypted(file).isEmpty())) return update;
         List<FileContent> files = new ArrayList<>();
         for (FileContent each : update.files())
-            files.add(
-                    revealed(new Coordinate(environment, application, each.cluster(), each.file()), each, permissions));
+            files.add(revealed(new Coordinate(environment, application, each.cluster(), each.file()), each, access));
         return new ConfigUpdate(update.revision(), update.complete(), files, update.removed());
     }
 
-    /** Returns the secrets that {@link #revealed} shows in plaintext to a caller with these permissions. */
+    /** Returns the secrets that {@link #revealed} shows in plaintext to a caller. */
     public static List<SecretRead> findReads(
-            String environment, String application, ConfigUpdate update, FilePermissions permissions) {
+            String environment, String application, ConfigUpdate update, SecretAccess access) {
         List<SecretRead> reads = new ArrayList<>();
         for (FileContent each : update.files()) {
             Coordinate file = new Coordinate(environment, application, each.cluster(), each.file());
-            if (findEncrypted(each).stream().noneMatch(value -> hasReadable(file, value, permissions))) continue;
-            reads.add(SecretRead.of(file, each, permissions));
+            if (findEncrypted(each).stream().noneMatch(value -> hasSecret(value, access))) continue;
+            reads.add(SecretRead.of(file, each, access));
         }
         return reads;
     }
 
-    /** Returns the names of the files in which {@link #revealed} masks a secret for a caller with these permissions. */
-    public static Set<String> findMaskedFiles(
-            String environment, String application, ConfigUpdate update, FilePermissions permissions) {
+    /** Returns the names of the files in which {@link #revealed} masks a secret for a caller. */
+    public static Set<String> findMaskedFiles(ConfigUpdate update, SecretAccess access) {
         Set<String> masked = new HashSet<>();
-        for (FileContent each : update.files()) {
-            Coordinate file = new Coordinate(environment, application, each.cluster(), each.file());
-            if (findEncrypted(each).stream().anyMatch(value -> isMasked(file, value, permissions)))
+        for (FileContent each : update.files())
+            if (findEncrypted(each).stream().anyMatch(value -> hasSecret(value, access.negate())))
                 masked.add(each.file());
-        }
         return Set.copyOf(masked);
     }
 
-    /** Returns whether a stored value holds a secret that a caller with these permissions may not read. */
+    /** Returns whether a value that is written in a file holds a secret that a caller with these permissions may not read. */
     public static boolean isMasked(Coordinate file, String value, FilePermissions permissions) {
-        return value.contains(ENCRYPTED_START)
-                && ENCRYPTED.matcher(value).results().anyMatch(each -> !mayRead(file, each, permissions));
+        return hasSecret(value, writtenIn(file, permissions).negate());
     }
 
-    /** Returns the keys whose values hold a secret that a caller with these permissions may read. */
-    public static List<String> findReadableKeys(
-            Coordinate file, Map<String, String> keys, FilePermissions permissions) {
+    /** Returns the keys whose values hold one of these secrets. */
+    public static List<String> findKeys(Map<String, String> keys, Predicate<MatchResult> selected) {
         return keys.entrySet().stream()
-                .filter(each -> hasReadable(file, each.getValue(), permissions))
+                .filter(each -> hasSecret(each.getValue(), selected))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private static boolean hasReadable(Coordinate file, String value, FilePermissions permissions) {
+    /** Returns whether a value holds one of these secrets. */
+    public static boolean hasSecret(String value, Predicate<MatchResult> selected) {
         return value.contains(ENCRYPTED_START)
-                && ENCRYPTED.matcher(value).results().anyMatch(each -> mayRead(file, each, permissions));
+                && ENCRYPTED.matcher(value).results().anyMatch(selected);
     }
 
     /** Returns the encrypted values that a reader of the file gets, including those of imported files. */
@@ -369,9 +369,9 @@ public final class Secrets {
         return found;
     }
 
-    private FileContent revealed(Coordinate file, FileContent content, FilePermissions permissions) {
+    private FileContent revealed(Coordinate file, FileContent content, SecretAccess access) {
         Map<String, String> keys = content.keys();
-        if (keys == null) return revealedText(file, content, permissions);
+        if (keys == null) return revealedText(file, content, access);
         // Where placeholders are still to be resolved, a secret is escaped as text.
         UnaryOperator<String> escape = content.layers().isEmpty() ? UnaryOperator.identity() : Placeholders::ofText;
         return new FileContent(
@@ -381,22 +381,22 @@ public final class Secrets {
                 content.revision(),
                 content.sha256(),
                 content.text(),
-                revealed(file, keys, permissions, escape),
+                revealed(file, keys, access, escape),
                 content.layers().stream()
-                        .map(layer -> revealed(file, layer, permissions))
+                        .map(layer -> revealed(file, layer, access))
                         .toList());
     }
 
     /** A file without keys is read as text, so the text itself is decrypted. Clients verify it by its hash. */
-    private FileContent revealedText(Coordinate file, FileContent content, FilePermissions permissions) {
-        Bytes text = revealContent(file, Format.TEXT, content.text(), permissions);
+    private FileContent revealedText(Coordinate file, FileContent content, SecretAccess access) {
+        Bytes text = revealContentIf(file, Format.TEXT, content.text(), access);
         if (text.equals(content.text())) return content;
         // Clients mask these in their error reports. They recognize a long secret by its words, and need only know that
         // there is one.
         Map<String, String> shortSecrets = new LinkedHashMap<>();
         for (String token : findEncrypted(content))
             if (token.length() <= SHORT_TOKEN_LENGTH_MAX)
-                shortSecrets.put(token, Placeholders.ofText(reveal(file, token, permissions)));
+                shortSecrets.put(token, Placeholders.ofText(revealIf(file, token, access)));
             else shortSecrets.put(SecretSyntax.ENCRYPTED_START + "}", "");
         // Clients parse layers for keys, and this file has none.
         List<FileLayer> layers = content.layers().stream()
@@ -414,48 +414,56 @@ public final class Secrets {
     }
 
     /** Returns the layer with a replacement for each encrypted value. Its text stays as it is. */
-    private FileLayer revealed(Coordinate file, FileLayer layer, FilePermissions permissions) {
+    private FileLayer revealed(Coordinate file, FileLayer layer, SecretAccess access) {
         Map<String, String> replaced =
-                new LinkedHashMap<>(revealed(file, layer.replaced(), permissions, Placeholders::ofText));
+                new LinkedHashMap<>(revealed(file, layer.replaced(), access, Placeholders::ofText));
         Map<String, String> keys = layer.keys();
         // With the referenced values, a client can tell which references bring a secret.
         List<String> values = new ArrayList<>(layer.replaced().values());
         if (keys != null) values.addAll(keys.values());
         for (String value : values)
-            for (String token : tokens(value))
-                replaced.put(token, Placeholders.ofText(reveal(file, token, permissions)));
+            for (String token : tokens(value)) replaced.put(token, Placeholders.ofText(revealIf(file, token, access)));
         return new FileLayer(layer.file(), layer.release(), layer.text(), layer.keys(), replaced, layer.fixed());
     }
 
-    /** Returns the keys as a caller with these permissions may see them. */
+    /** Returns the keys that are written in a file, as a caller with these permissions may see them. */
     public Map<String, String> revealed(Coordinate file, Map<String, String> values, FilePermissions permissions) {
-        return revealed(file, values, permissions, UnaryOperator.identity());
+        return revealed(file, values, writtenIn(file, permissions), UnaryOperator.identity());
     }
 
     private Map<String, String> revealed(
-            Coordinate file, Map<String, String> values, FilePermissions permissions, UnaryOperator<String> escape) {
+            Coordinate file,
+            Map<String, String> values,
+            Predicate<MatchResult> readable,
+            UnaryOperator<String> escape) {
         if (values.values().stream().noneMatch(value -> value.contains(ENCRYPTED_START))) return values;
         Map<String, String> revealed = new LinkedHashMap<>();
-        values.forEach((key, value) ->
-                revealed.put(key, replace(value, encrypted -> escape.apply(reveal(file, encrypted, permissions)))));
+        values.forEach((key, value) -> revealed.put(
+                key,
+                replace(
+                        value,
+                        encrypted -> escape.apply(
+                                revealBytes(file, encrypted, readable).toUtf8()))));
         return revealed;
     }
 
     /**
-     * Returns one value as a caller with these permissions may see it. Null permissions mean this node itself.
+     * Returns a value that is written in a file, as a caller with these permissions may see it. Null permissions mean this node itself.
      *
      * @throws AttuneException {@code FAILED_PRECONDITION} when the caller may read a secret that this node cannot decrypt
      */
     public String reveal(Coordinate file, String value, @Nullable FilePermissions permissions) {
-        return replace(value, encrypted -> reveal(file, encrypted, permissions));
+        return revealIf(file, value, writtenIn(file, permissions));
     }
 
-    private String reveal(Coordinate file, MatchResult encrypted, @Nullable FilePermissions permissions) {
-        return revealBytes(file, encrypted, permissions).toUtf8();
+    /** Returns a value with these secrets in plaintext, and the others masked. Fails as {@link #reveal} does. */
+    public String revealIf(Coordinate file, String value, Predicate<MatchResult> readable) {
+        return replace(
+                value, encrypted -> revealBytes(file, encrypted, readable).toUtf8());
     }
 
-    private Bytes revealBytes(Coordinate file, MatchResult encrypted, @Nullable FilePermissions permissions) {
-        if (!mayRead(file, encrypted, permissions)) return Bytes.utf8(SecretSyntax.MASK);
+    private Bytes revealBytes(Coordinate file, MatchResult encrypted, Predicate<MatchResult> readable) {
+        if (!readable.test(encrypted)) return Bytes.utf8(SecretSyntax.MASK);
         keys.require(encrypted.group(1));
         return cipher.decryptBytes(file.environment(), encrypted)
                 .orElseThrow(() -> new AttuneException(
@@ -465,17 +473,8 @@ public final class Secrets {
                                 + " encrypted it (expected: set the value again as {secret}…)"));
     }
 
-    private static boolean mayRead(Coordinate file, MatchResult encrypted, @Nullable FilePermissions permissions) {
-        return permissions == null || mayRead(file, encrypted.group(2), permissions);
-    }
-
-    /**
-     * Returns whether the reader of a file gets an application's secret in plaintext. A value of another application came through an
-     * import or a reference, and does not name its file.
-     */
-    public static boolean mayRead(Coordinate file, String application, FilePermissions permissions) {
-        return application.equals(file.application())
-                ? permissions.allows(Verb.READ_SECRET, file)
-                : permissions.allows(Verb.READ_SECRET, file.environment(), application, "");
+    /** Selects the secrets that a caller may read among those that are written in a file. For any others, use {@link SecretAccess}. */
+    public static Predicate<MatchResult> writtenIn(Coordinate file, @Nullable FilePermissions permissions) {
+        return each -> permissions == null || SecretAccess.mayReadWritten(file, each.group(2), permissions);
     }
 }

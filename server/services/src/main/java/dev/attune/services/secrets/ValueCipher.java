@@ -94,6 +94,17 @@ final class ValueCipher {
         return idPrefix + Base64.getEncoder().encodeToString(readDataIv(value));
     }
 
+    /** Returns what a secret keeps in a key rotation. It needs no key, and so does not prove that the value is unaltered. */
+    static String readId(MatchResult value) {
+        String data = value.group(3);
+        // Base64 has four characters for three bytes.
+        int start = (IV_BYTES + WRAPPED_BYTES) / 3 * 4;
+        int end = start + IV_BYTES / 3 * 4;
+        return data.length() < end
+                ? value.group()
+                : value.group(2) + "~" + data.length() + "~" + data.substring(start, end);
+    }
+
     private static byte[] readDataIv(MatchResult value) {
         int start = IV_BYTES + WRAPPED_BYTES;
         return Arrays.copyOfRange(Base64.getUrlDecoder().decode(value.group(3)), start, start + IV_BYTES);

@@ -7,13 +7,16 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.WatchInbox;
+import dev.attune.services.secrets.SecretAccess;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
@@ -366,6 +369,13 @@ final class ApplicationFollower {
         }
     }
 
+    private SharedUpdate reveal(ViewKey view, ConfigUpdate update, @Nullable ProposedWrite proposal) {
+        SecretAccess access = new SecretAccess(
+                new KeyspaceClient(keyspace), environment, view.reader().rights());
+        if (proposal != null) proposal.addReleasesTo(access);
+        return SharedUpdate.reveal(secrets, environment, application, update, access);
+    }
+
     private void start(Subscriber subscriber) {
         if (subscriber.isClosed()) return;
         // The subscriber starts with the newest state, so it must not get the updates that are pending for the others.
@@ -373,16 +383,7 @@ final class ApplicationFollower {
         View idle = idleViews.take(subscriber.key);
         if (idle != null) views.put(idle.key, idle);
         View view = views.computeIfAbsent(
-                subscriber.key,
-                key -> new View(
-                        key,
-                        cache,
-                        update -> SharedUpdate.reveal(
-                                secrets,
-                                environment,
-                                application,
-                                update,
-                                key.reader().rights())));
+                subscriber.key, key -> new View(key, cache, (update, proposal) -> reveal(key, update, proposal)));
         view.members.add(subscriber);
         subscriber.started = true;
         subscriber.serve(() -> {

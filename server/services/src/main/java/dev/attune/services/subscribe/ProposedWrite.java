@@ -10,6 +10,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
+import dev.attune.services.secrets.SecretAccess;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -92,6 +93,12 @@ public final class ProposedWrite {
     /** Returns the canary releases of the written files that an instance would get. */
     CanarySelection selectCanaries(InstanceSpec instance) {
         return CanarySelection.of(canaries, instance);
+    }
+
+    /** Lets a voter read the new secrets that it may read after the commit. */
+    void addReleasesTo(SecretAccess access) {
+        releases.forEach((key, stored) -> access.addRelease(
+                key.file(), stored.formatOf(key.file().file()), stored.release().text()));
     }
 
     Map<Coordinate, Pointer> pointers() {

@@ -23,6 +23,7 @@ import dev.attune.services.audit.AuditTrail.Criteria;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.secrets.SecretAccess;
 import dev.attune.services.secrets.SecretRead;
 import dev.attune.services.secrets.SecretReadLog;
 import dev.attune.services.secrets.Secrets;
@@ -204,9 +205,9 @@ public final class SharedSubscriptions implements SubscriptionService {
                 .thenCompose(read -> build(read, () -> {
                     ApplicationState state = ImpactAnalyzer.state(application, read, cache);
                     ConfigUpdate update = state.complete(view, state.selection(instance));
-                    ConfigUpdate revealed = secrets.revealed(environment, application, update, caller.rights());
-                    secretReads.recordIfEnabled(
-                            caller, Secrets.findReads(environment, application, update, caller.rights()));
+                    SecretAccess access = createAccess(caller, instance);
+                    ConfigUpdate revealed = secrets.revealed(environment, application, update, access);
+                    secretReads.recordIfEnabled(caller, Secrets.findReads(environment, application, update, access));
                     return revealed;
                 }))
                 .whenComplete((done, failure) -> held.close());
@@ -259,6 +260,7 @@ public final class SharedSubscriptions implements SubscriptionService {
 
     private EffectiveFiles effective(ApplicationReader.Result read, InstanceSpec instance, Principal caller) {
         FilePermissions rights = caller.rights();
+        SecretAccess access = createAccess(caller, instance);
         ApplicationState state = ImpactAnalyzer.state(instance.application(), read, cache);
         ViewKey view = new ViewKey(Lookup.order(instance.cluster(), instance.dataCentre()), Set.of());
         CanarySelection selection = state.selection(instance);
@@ -291,7 +293,7 @@ public final class SharedSubscriptions implements SubscriptionService {
                                 profiles == null ? contents.resolve(value.text()) : profiles.resolve(value.text());
                         keys.add(new EffectiveFiles.Value(
                                 key,
-                                secrets.reveal(file, resolved.text(), rights),
+                                secrets.revealIf(file, resolved.text(), access),
                                 rights.allows(Verb.READ, value.layer().file())
                                         ? value.layer().file()
                                         : null,
@@ -299,9 +301,9 @@ public final class SharedSubscriptions implements SubscriptionService {
                                         value.layer().file(),
                                         source -> source + "@" + value.layer().release()),
                                 resolved.unresolved().isEmpty() ? Set.of() : new TreeSet<>(resolved.unresolved()),
-                                Secrets.isMasked(file, resolved.text(), rights)));
+                                Secrets.hasSecret(resolved.text(), access.negate())));
                     }));
-            SecretRead secret = SecretRead.of(file, content, rights);
+            SecretRead secret = SecretRead.of(file, content, access);
             if (!secret.keys().isEmpty()) revealed.add(secret);
             boolean gray = selection.releases().containsKey(file);
             files.add(new EffectiveFiles.EffectiveFile(
@@ -309,6 +311,10 @@ public final class SharedSubscriptions implements SubscriptionService {
         }
         secretReads.recordIfEnabled(caller, revealed);
         return new EffectiveFiles(read.revision(), files);
+    }
+
+    private SecretAccess createAccess(Principal caller, InstanceSpec instance) {
+        return new SecretAccess(new KeyspaceClient(keyspace), instance.environment(), caller.rights());
     }
 
     private static Coordinate locate(InstanceSpec instance, FileContent content) {

@@ -1,6 +1,5 @@
 package dev.attune.services.subscribe;
 
-import dev.attune.access.FilePermissions;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
@@ -9,6 +8,7 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Encoder;
+import dev.attune.services.secrets.SecretAccess;
 import dev.attune.services.secrets.SecretRead;
 import dev.attune.services.secrets.Secrets;
 import java.lang.ref.WeakReference;
@@ -44,13 +44,13 @@ public final class SharedUpdate implements SubscriptionMessage {
         this.maskedFiles = maskedFiles;
     }
 
-    /** Returns a stored update as subscribers with these permissions may see it. */
+    /** Returns a stored update as subscribers with this access may see it. */
     static SharedUpdate reveal(
-            Secrets secrets, String environment, String application, ConfigUpdate stored, FilePermissions permissions) {
+            Secrets secrets, String environment, String application, ConfigUpdate stored, SecretAccess access) {
         return new SharedUpdate(
-                secrets.revealed(environment, application, stored, permissions),
-                Secrets.findReads(environment, application, stored, permissions),
-                Secrets.findMaskedFiles(environment, application, stored, permissions));
+                secrets.revealed(environment, application, stored, access),
+                Secrets.findReads(environment, application, stored, access),
+                Secrets.findMaskedFiles(stored, access));
     }
 
     /** Returns whether a secret in this file of the update was replaced by the mask. */

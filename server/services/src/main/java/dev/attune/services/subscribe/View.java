@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ final class View {
     private static final int RESUMES_PER_MEMBER = 8;
 
     final ViewKey key;
-    private final Function<ConfigUpdate, SharedUpdate> reveal;
+    private final BiFunction<ConfigUpdate, @Nullable ProposedWrite, SharedUpdate> reveal;
     final Set<Subscriber> members = new LinkedHashSet<>();
     private final FileCache cache;
     // By Resume, Switch or Proposed, and the complete updates by CanarySelection. Only the slot retains a key, so
@@ -52,14 +53,14 @@ final class View {
     /** A proposal for the members with these canary releases before and after it. */
     private record Proposed(ProposedWrite proposal, CanarySelection before, CanarySelection after) {}
 
-    View(ViewKey key, FileCache cache, Function<ConfigUpdate, SharedUpdate> reveal) {
+    View(ViewKey key, FileCache cache, BiFunction<ConfigUpdate, @Nullable ProposedWrite, SharedUpdate> reveal) {
         this.key = key;
         this.cache = cache;
         this.reveal = reveal;
     }
 
     private SharedUpdate shared(ConfigUpdate update) {
-        return reveal.apply(update);
+        return reveal.apply(update, null);
     }
 
     /** Clears the updates that were built from an older state. */
@@ -72,7 +73,8 @@ final class View {
     private Optional<SharedUpdate> cached(Object which, long keyBytes, Supplier<Optional<ConfigUpdate>> build) {
         Cached known = find(which);
         if (known != null) return known.update;
-        Optional<SharedUpdate> update = build.get().map(this::shared);
+        ProposedWrite proposal = which instanceof Proposed proposed ? proposed.proposal : null;
+        Optional<SharedUpdate> update = build.get().map(built -> reveal.apply(built, proposal));
         FileCache.Slot<Cached> evicted = updates.remove(which);
         FileCache.Slot<Cached> slot = evicted == null ? cache.slot() : evicted;
         slot.set(

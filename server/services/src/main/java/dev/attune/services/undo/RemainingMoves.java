@@ -6,20 +6,22 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.ErasedName;
 import java.util.List;
 
 /** Selects the files of a write in which there is still something to undo. Blocks. */
 public record RemainingMoves(StoreView view, FileSnapshot.SettingsCache cache, DeclaredValues declared) {
-    /** Leaves out the files that are back already. If all are, it keeps them, so that their undo fails with that reason. */
+    /** Leaves out the files that are back already, or erased. If all are, it keeps them, so that their undo fails with that reason. */
     public List<FileMove> select(List<FileMove> write) {
         List<FileMove> left = write.size() == 1
                 ? write
-                : write.stream().filter(each -> !isBack(each)).toList();
+                : write.stream().filter(each -> !isDone(each)).toList();
         return (left.isEmpty() ? write : left)
                 .stream().map(this::rebaseCreation).toList();
     }
 
-    private boolean isBack(FileMove move) {
+    private boolean isDone(FileMove move) {
+        if (ErasedName.covers(view, move.file(), Math.max(1, Math.max(move.before(), move.after())))) return true;
         FileSnapshot file = FileSnapshot.read(view, cache, move.file());
         if (file.current() == move.after()) return false;
         if (move.before() == 0) return file.current() == 0;

@@ -5,7 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.access.AccessReview;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.auth.AccessHolder;
-import dev.attune.services.secrets.Secrets;
+import dev.attune.services.secrets.SecretAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ record FileExposure(
         List<Coordinate> secrets = reads && direct.contains(Verb.READ_SECRET)
                 ? List.of()
                 : secretDependents.stream()
-                        .filter(each -> all.allows(Verb.READ, each) && reveals(all, each))
+                        .filter(each -> all.allows(Verb.READ, each) && reveals(all))
                         .toList();
         List<Coordinate> through = reads ? secrets : values;
         if (direct.isEmpty() && through.isEmpty()) return Optional.empty();
@@ -50,7 +50,7 @@ record FileExposure(
         holder.parts().forEach((source, part) -> {
             if (!listVerbs(part).isEmpty()
                     || through.stream().anyMatch(each -> part.allows(Verb.READ, each))
-                    || secrets.stream().anyMatch(each -> reveals(part, each))) sources.add(source);
+                    || (!secrets.isEmpty() && reveals(part))) sources.add(source);
         });
         return Optional.of(new AccessReview.Holder(
                 holder.kind(),
@@ -65,11 +65,11 @@ record FileExposure(
 
     private List<Verb> listVerbs(FilePermissions permissions) {
         return Stream.of(Verb.values())
-                .filter(verb -> verb == Verb.READ_SECRET ? reveals(permissions, file) : permissions.allows(verb, file))
+                .filter(verb -> verb == Verb.READ_SECRET ? reveals(permissions) : permissions.allows(verb, file))
                 .toList();
     }
 
-    private boolean reveals(FilePermissions permissions, Coordinate shownIn) {
-        return secretOwners.stream().anyMatch(owner -> Secrets.mayRead(shownIn, owner, permissions));
+    private boolean reveals(FilePermissions permissions) {
+        return secretOwners.stream().anyMatch(owner -> SecretAccess.mayReadWritten(file, owner, permissions));
     }
 }

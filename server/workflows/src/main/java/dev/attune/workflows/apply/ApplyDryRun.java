@@ -32,6 +32,7 @@ import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WriteEffects;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.PolicyRollout;
+import dev.attune.services.secrets.GrantedPermissions;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.store.Command;
 import dev.attune.store.StagedTxn;
@@ -83,7 +84,8 @@ final class ApplyDryRun {
 
         this.caller = caller;
         this.source = source;
-        this.metadata = new ReleaseMetadata(caller.name(), "", audit.millis(), ReleaseMetadata.ANY_BASE);
+        this.metadata = new ReleaseMetadata(caller.name(), "", audit.millis(), ReleaseMetadata.ANY_BASE)
+                .withPermissions(new GrantedPermissions(caller.rights()));
     }
 
     DryRunResponse run(List<List<DesiredFile>> changes) {

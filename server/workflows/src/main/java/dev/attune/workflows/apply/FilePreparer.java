@@ -38,6 +38,7 @@ import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.rollouts.RolloutOperations;
+import dev.attune.services.secrets.SecretAccess;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.store.StagedTxn;
@@ -401,7 +402,12 @@ final class FilePreparer {
                 format,
                 format == Format.BINARY && !SecretSyntax.isOneEncryptedValue(given)
                         ? given
-                        : secrets.reencryptFrom(from, file, given, caller.rights(), matcher::addSupplied),
+                        : secrets.reencryptFrom(
+                                from,
+                                file,
+                                given,
+                                origin -> new SecretAccess(reads, origin, caller.rights()),
+                                matcher::addSupplied),
                 false,
                 level);
         encrypted.suppliedSecrets().forEach(matcher::addSupplied);

@@ -46,6 +46,7 @@ final class LastWriteResolver {
         caller.require(file, Verb.READ);
         if (view.get(FileKeys.pointer(file)).isEmpty()) throw FilePlanner.notFound(file);
         AuditedWrite write = finder.findLast(file, each -> !finder.hasFailed(each))
+                .map(finder::skipErased)
                 .orElseThrow(() -> new AttuneException(
                         ErrorCode.NOT_FOUND,
                         "The history has no recent write of " + file

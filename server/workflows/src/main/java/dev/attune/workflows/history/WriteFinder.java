@@ -16,6 +16,7 @@ import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.changes.UndoTarget;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.ErasedName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -88,7 +89,16 @@ final class WriteFinder {
         return result.outcome() == Outcome.REFUSED || result.outcome() == Outcome.ROLLED_BACK;
     }
 
-    UndoTarget toTarget(AuditedWrite write) {
+    /** Returns a write without the files of applications that were erased since, unless it has no others. */
+    AuditedWrite skipErased(AuditedWrite write) {
+        List<Edit> left = write.files().stream()
+                .filter(each -> !ErasedName.isErasedAfter(view, each.file(), write.revision()))
+                .toList();
+        return left.isEmpty() ? write : write.withFiles(left);
+    }
+
+    UndoTarget toTarget(AuditedWrite whole) {
+        AuditedWrite write = skipErased(whole);
         write.files().forEach(each -> caller.require(each.file(), Verb.READ));
         WriteResult result = results.read(write);
         if (hasFailed(result)) throw refuse("This write was refused or rolled back, so there is nothing to undo.");

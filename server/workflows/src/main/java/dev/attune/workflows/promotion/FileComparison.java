@@ -393,8 +393,12 @@ final class FileComparison {
                     ErrorCode.FAILED_PRECONDITION,
                     "format: " + format.word() + " (expected: " + sourceFormat.word() + ", as in the source)");
         Set<String> supplied = new HashSet<>();
-        Bytes reencrypted =
-                secrets.reencryptFrom(source.file().environment(), file, content, permissions, supplied::add);
+        Bytes reencrypted = secrets.reencryptFrom(
+                source.file().environment(),
+                file,
+                content,
+                any -> Secrets.writtenIn(source.file(), permissions),
+                supplied::add);
         Document encrypted = secrets.encrypt(file, sourceFormat, reencrypted);
         supplied.addAll(encrypted.suppliedSecrets());
         return new FileEdit.PutEncrypted(file, target.release(), encrypted.bytes(), settings, supplied);

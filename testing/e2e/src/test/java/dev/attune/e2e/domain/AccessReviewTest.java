@@ -43,6 +43,7 @@ final class AccessReviewTest extends SharedNodeFixture {
         Map<String, String> tokens = new TreeMap<>();
         for (String role : List.of("reader", "publisher", "admin", "monitor"))
             tokens.put(role, ok("token create " + role + " --role " + role));
+        tokens.put("narrow", ok("token create narrow --grant prod/orders/*:read --grant prod/shared/db.*:read-secret"));
         for (int i = 0; i < Integer.getInteger("attune.tries", 60); i++) {
             String more = pick(
                     random,

@@ -252,6 +252,24 @@ metrics deployed NAME 1.0
     }
 
     @Test
+    void undoOfAWriteOfTwoApplications_skipsTheErasedOne() {
+        for (String application : List.of("pay", "payments")) put("both/" + application + "/m.properties", "x=1\n");
+        ok("release both --set pay/m.properties:x=2 --set payments/m.properties:x=2 --strategy atomic --wait");
+        String first = ok("history both").replaceFirst("(?s).*?  write (\\d+)  .*", "$1");
+        ok("release both --set pay/m.properties:x=3 --set payments/m.properties:x=3 --strategy atomic --wait");
+        ok("application delete both/pay --with-files");
+        ok("application erase both/pay --yes");
+        put("both/pay/m.properties", "x=successor\n");
+
+        ok("rollback both/payments/m.properties");
+        assertThat(ok("get both/payments/m.properties")).contains("x=2");
+        ok("rollback both --write " + first);
+
+        assertThat(ok("get both/payments/m.properties")).contains("x=1");
+        assertThat(ok("get both/pay/m.properties")).contains("x=successor");
+    }
+
+    @Test
     void interruptedErasure_canBeRepeated() {
         createLargeAndDelete("broken");
         assertThatThrownBy(() -> eraseWith("broken", () -> {

@@ -65,7 +65,7 @@ final class TokenDelegationTest extends SharedNodeFixture {
             pay/x --days 9 --grant lim/pay/*:read --group shop              | only grants
             pay/x --days 9 --grant lim/pay/*:read --key-grant a/:read       | only grants
             pay/x --days 9 --grant lim/pay/*:read --apollo-key pay          | a role with admin
-            pay/x --days 9 --grant lim/pay/*:observe                        | needed: lim/pay/*:observe
+            pay/x --days 9 --grant lim/other/*:observe --grant lim/pay/*:read | needed: lim/other/*:issue-token
             pay/x --days 9 --grant */pay/*:read                             | may not issue
             pay/x --days 9 --grant lim*/pay/*:read                          | may not issue
             pay/x --days 9 --grant lim/pay/*:read --grant lim/*/*:read      | without a pattern
@@ -85,6 +85,20 @@ final class TokenDelegationTest extends SharedNodeFixture {
                 node.cli(),
                 "lim --grant lim/pay*/*:admin,issue-token --grant lim/other/*:admin --grant lim/cart/e*:read,issue-token");
         assertThat(refused(lead, "token create " + arguments)).contains(reason);
+    }
+
+    @Test
+    void issuerOfRead_issuesObserve_andItsRevocationNamesThatToken() {
+        InProcessCli lead = issue(node.cli(), "obi --grant obs/pay/*:admin,issue-token --grant obs/web/*:issue-token");
+
+        issue(lead, "pay/laptop --days 9 --grant obs/pay/*:observe");
+
+        assertThat(refused(lead, "token create pay/x --days 9 --grant obs/pay/*:observe --grant obs/web/*:observe"))
+                .contains("needed: obs/web/*:observe");
+        assertThat(ok("token revoke " + findId("obi")))
+                .contains("obi issued the token pay/laptop", findId("pay/laptop"));
+        assertThat(refused(node.cli(), "token create ci/deploy --role publisher"))
+                .contains("A slash in its name");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.access.AccessRequest;
 import dev.attune.api.access.CreatedToken;
 import dev.attune.api.access.TokenActivity;
+import dev.attune.api.access.TokenInfo;
 import dev.attune.api.access.TokenList;
 import dev.attune.api.access.TokenRequest;
 import dev.attune.cli.api.ApiPath;
@@ -15,11 +16,14 @@ import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Table;
+import dev.attune.model.AttuneException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -181,9 +185,34 @@ public final class TokenCommands {
 
         @Override
         public Integer call() {
+            List<TokenInfo> issued = listIssued();
             JsonNode answer = context.client().call(ApiRequest.of("DELETE", BASE.resolve(id)));
             context.answer(answer, () -> "revoked " + id);
+            for (TokenInfo each : issued)
+                context.terminal()
+                        .say("note: " + each.issuer() + " issued the token " + each.name()
+                                + ", which is still valid. To revoke it: attune token revoke " + each.id());
             return 0;
+        }
+
+        /** Returns the valid tokens that were issued under this token's name. A list that is too large must not prevent the revocation. */
+        private List<TokenInfo> listIssued() {
+            List<TokenInfo> all;
+            try {
+                all = context.client().get(BASE, TokenList.class).body().tokens();
+            } catch (AttuneException e) {
+                return List.of();
+            }
+            String name = all.stream()
+                    .filter(each -> each.id().equals(id))
+                    .map(TokenInfo::name)
+                    .findFirst()
+                    .orElse("");
+            return all.stream()
+                    .filter(each -> name.equals(each.issuer()) && !each.id().equals(id))
+                    .filter(each -> each.expires() == null
+                            || Instant.parse(each.expires()).isAfter(Instant.now()))
+                    .toList();
         }
     }
 }

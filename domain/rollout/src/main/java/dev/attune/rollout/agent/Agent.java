@@ -448,10 +448,7 @@ public final class Agent {
         InstanceState state = AnswerRanking.state(weakest.kind());
         // A restart in a rollback applies the earlier release.
         if (state == InstanceState.APPLIED && record.phase().isUndo()) state = InstanceState.REVERTED;
-        if (awaitsFleet
-                && state == InstanceState.APPLIED
-                && local.hasStartedInStep(rollout)
-                && RestartDirectives.needsSurvivor(rollout, local.instance, stored)) {
+        if (state == InstanceState.APPLIED && mayHideCrash(local, rollout, stored)) {
             state = InstanceState.FAILED;
             reason = "it restarted unexpectedly with the new release";
         }
@@ -459,6 +456,13 @@ public final class Agent {
         if (state.isRefusal() && next.isNewcomer() && !record.phase().isUndo() && local.hasStartedInStep(rollout))
             next = FleetRules.excuseNewcomer(record, local.instance, next);
         return issueWrite(rollout, local.instance, target, next);
+    }
+
+    /** Returns whether a new process confirms the release in place of one that may have died of it. */
+    private boolean mayHideCrash(Local local, Rollout rollout, InstanceProgress stored) {
+        return awaitsFleet
+                && local.hasStartedInStep(rollout)
+                && RestartDirectives.needsSurvivor(rollout, local.instance, stored);
     }
 
     /** A client that cannot be asked counts as started. */

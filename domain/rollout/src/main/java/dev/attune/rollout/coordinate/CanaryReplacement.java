@@ -79,7 +79,7 @@ final class CanaryReplacement {
 
     /** Returns the transition that places one target of each application next in line, if the cohort of a stage would leave out an application. */
     Optional<Transition> coverApplications(int stage) {
-        if (!input.rules().awaitsFleet() || stage >= plan.stages().size()) return Optional.empty();
+        if (!coversEveryApplication() || stage >= plan.stages().size()) return Optional.empty();
         Map<String, Map.Entry<InstanceRef, Target>> first = new TreeMap<>();
         for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet())
             if (!each.getValue().progress().state().isRefusal() && findPlace(each) != TargetPlacement.LAST)
@@ -101,6 +101,10 @@ final class CanaryReplacement {
                             each.getValue().revision());
                 })
                 .toList());
+    }
+
+    private boolean coversEveryApplication() {
+        return input.rules().awaitsFleet();
     }
 
     private long findPlace(Map.Entry<InstanceRef, Target> target) {
@@ -158,8 +162,7 @@ final class CanaryReplacement {
         }
         Optional<Transition> promotion = coverApplications(stage);
         if (promotion.isPresent()) return dropAbsent().or(() -> promotion);
-        boolean addsApplication =
-                input.rules().awaitsFleet() && wanted.countApplications() > present.countApplications();
+        boolean addsApplication = coversEveryApplication() && wanted.countApplications() > present.countApplications();
         if (!vacated && !addsApplication && (size - present.members().size()) * TOLERATED_SHARE <= size)
             return Optional.empty();
         String why = size == 0

@@ -51,11 +51,12 @@ final class Newcomers {
 
     /** A rollout without stages or restarts is over in a moment, so it needs them only if their refusals count. */
     private boolean areEnrolled() {
-        return areExpected(record)
-                && input.rules().dropsTargets()
-                && (input.rules().awaitsFleet()
-                        || restarts.isRequested()
-                        || record.plan().strategy() instanceof Strategy.Progressive);
+        boolean takesLong = restarts.isRequested() || record.plan().strategy() instanceof Strategy.Progressive;
+        return areExpected(record) && input.rules().dropsTargets() && (takesLong || countsRefusals());
+    }
+
+    private boolean countsRefusals() {
+        return input.rules().awaitsFleet();
     }
 
     /** Returns whether the nodes have not listed their instances since the switch. */
@@ -91,9 +92,7 @@ final class Newcomers {
 
     /** Once its application runs the release, a target that was never seen running counts as a newcomer. Its image may be broken. */
     private Optional<Transition> demoteUnproven() {
-        if (!input.rules().awaitsFleet()
-                || rollout.targets().values().stream()
-                        .noneMatch(each -> FleetRules.isUnproven(record, each.progress()))) return Optional.empty();
+        if (!demotesUnproven() || !hasUnproven()) return Optional.empty();
         Set<String> proven = FleetTally.of(rollout).agreed().keySet();
         List<InstanceChange> changes = new ArrayList<>();
         rollout.targets().forEach((instance, target) -> {
@@ -101,6 +100,14 @@ final class Newcomers {
                 changes.add(offer(instance, target));
         });
         return Moves.mark(changes);
+    }
+
+    private boolean demotesUnproven() {
+        return input.rules().awaitsFleet();
+    }
+
+    private boolean hasUnproven() {
+        return rollout.targets().values().stream().anyMatch(each -> FleetRules.isUnproven(record, each.progress()));
     }
 
     private InstanceChange offer(InstanceRef instance, @Nullable Target known) {
@@ -118,7 +125,8 @@ final class Newcomers {
             if (!progress.isNewcomer()
                     || progress.dropped()
                     || !progress.state().isRefusal()) return;
-            if (!input.rules().awaitsFleet() || progress.starts() > 0)
+            boolean startedWithRelease = progress.starts() > 0;
+            if (startedWithRelease || !countsRefusals())
                 changes.add(new InstanceChange(
                         instance, FleetRules.excuseNewcomer(record, instance, progress), target.revision()));
         });

@@ -29,10 +29,10 @@ final class StartWait {
         this.rollout = rollout;
         this.input = input;
         RestartPlan plan = rollout.record().plan().restarts();
-        if (!input.rules().awaitsFleet()
-                || !plan.isRequested()
-                || rollout.record().phase().isUndo()
-                || input.timers().idleMillis() >= plan.timeoutMillis()) return;
+        boolean restartsForRelease =
+                plan.isRequested() && !rollout.record().phase().isUndo();
+        boolean timedOut = input.timers().idleMillis() >= plan.timeoutMillis();
+        if (!waitsForStarts(input.rules()) || !restartsForRelease || timedOut) return;
         // A replacement has no name until it connects.
         for (String each : input.replacing()) starting.put(each, new ArrayList<>());
         rollout.targets().forEach((instance, target) -> {
@@ -46,6 +46,10 @@ final class StartWait {
         // A stage enrols these if a restart waits for them.
         if (rollout.record().phase() == Phase.STAGE)
             for (InstanceRef each : input.concerned()) if (!rollout.targets().containsKey(each)) addStarting(each);
+    }
+
+    private static boolean waitsForStarts(ClusterRules rules) {
+        return rules.awaitsFleet();
     }
 
     private void addStarting(InstanceRef instance) {
@@ -82,7 +86,7 @@ final class StartWait {
 
     /** Returns the warning for a rollout that does not wait because of the compatibility level; empty if it has no cause to. Call it after the vote. */
     static String describeRisk(Rollout rollout, ClusterRules rules) {
-        if (rules.awaitsFleet() || !rollout.record().plan().restarts().isRequested()) return "";
+        if (waitsForStarts(rules) || !rollout.record().plan().restarts().isRequested()) return "";
         Map<String, Integer> voters = FleetTally.of(rollout).agreed();
         return rollout.targets().entrySet().stream()
                 .filter(each -> each.getValue().progress().cause() == TargetCause.STARTING

@@ -168,6 +168,11 @@ public final class RolloutNode implements Voters {
         return keyspace.compatibilityLevel().enables(Behavior.ROLLOUTS_AWAIT_FLEET);
     }
 
+    /** A follower updates its rules only if that needs no query of the other nodes. */
+    private boolean needsCurrentRules() {
+        return awaitsFleet() || leading.getAsBoolean();
+    }
+
     private void checkRules() {
         // This level implies every feature, and the first stage must not begin without its rules.
         if (awaitsFleet()) {
@@ -312,7 +317,8 @@ public final class RolloutNode implements Voters {
         settling = true;
         lane.execute(() -> {
             settling = false;
-            if (recordsChanged && !rollouts.isEmpty()) agent.setAwaitsFleet(awaitsFleet());
+            boolean activeChanged = recordsChanged && !rollouts.isEmpty();
+            if (activeChanged) agent.setAwaitsFleet(awaitsFleet());
             agent.settle();
             metrics.running(rollouts.all().size());
             if (recordsChanged) countMemory();
@@ -320,7 +326,7 @@ public final class RolloutNode implements Voters {
                     && rollouts.all().values().stream()
                             .anyMatch(each -> each.record().plan().restarts().isRequested()))
                 checkFeature(ClusterFeature.COUNTED_STARTS, agent::setCountsStarts);
-            if (recordsChanged && !rollouts.isEmpty() && (awaitsFleet() || leading.getAsBoolean())) checkRules();
+            if (activeChanged && needsCurrentRules()) checkRules();
             if (recordsChanged && servesRestartable) checkUpgraded();
             recordsChanged = false;
             if (!toMove) return;

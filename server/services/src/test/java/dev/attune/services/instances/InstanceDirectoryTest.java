@@ -11,6 +11,7 @@ import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
+import dev.attune.config.record.Records;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.Bytes;
@@ -433,6 +434,24 @@ final class InstanceDirectoryTest {
 
         assertThat(queue.isEmpty()).isTrue();
         assertThat(queue.withdrawSummaries(1)).isEmpty();
+    }
+
+    @Test
+    void rollCall_listsOnlyTheInstancesOfAnotherNodeThatHaveResponded() {
+        List<InstanceRegistry.Entry> entries = second.connect("i", 2);
+        entries.get(0).onRollCall(call -> call == 1);
+        entries.get(1).onRollCall(call -> call == 2);
+        advance(1);
+
+        assertThat(querySecond(new InstanceQuery.Ids(70)).voting()).containsEntry("orders", List.of("i0"));
+        assertThat(querySecond(new InstanceQuery.Ids(30)).voting()).containsEntry("orders", List.of("i1"));
+        assertThat(querySecond(new InstanceQuery.Ids(70)).voting()).containsEntry("orders", List.of("i0"));
+    }
+
+    @Test
+    void queryOfAnEarlierVersion_isNoRollCall() {
+        assertThat(Records.read(Bytes.utf8("{\"kind\":\"ids\"}"), InstanceQuery.class))
+                .isEqualTo(new InstanceQuery.Ids());
     }
 
     private static void rejectManyFiles(InstanceRegistry.Entry instance, long release) {

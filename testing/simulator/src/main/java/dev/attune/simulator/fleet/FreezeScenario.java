@@ -40,6 +40,7 @@ final class FreezeScenario {
         ALL_BEFORE_THE_RELEASE(Phase.ROLLED_BACK),
         BEFORE_AN_ATOMIC_RELEASE(Phase.ABORTED),
         FOR_TEN_SECONDS(Phase.COMMITTED),
+        UNTIL_THE_FIRST_STAGE(Phase.COMMITTED),
         A_NODE(Phase.COMMITTED);
 
         private final Phase outcome;
@@ -73,11 +74,8 @@ final class FreezeScenario {
             case ALL_BEFORE_THE_RELEASE -> fleet.time().after(BEGIN / 2, () -> instances.forEach(Instance::freeze));
             case BY_THE_RELEASE -> chance.one(instances).freezeAtNextRelease();
             case FOR_TEN_SECONDS ->
-                fleet.time().after(chance.between(BEGIN / 2, BEGIN + 2 * STAGE), () -> {
-                    Instance paused = chance.one(instances);
-                    paused.freeze();
-                    fleet.time().after(PAUSE, paused::thaw);
-                });
+                fleet.time().after(chance.between(BEGIN / 2, BEGIN + 2 * STAGE), () -> pause(PAUSE));
+            case UNTIL_THE_FIRST_STAGE -> fleet.time().after(BEGIN, () -> pause(DELAY_MAX));
             default -> {}
         }
     }
@@ -126,6 +124,12 @@ final class FreezeScenario {
         Instance chosen = chance.one(instances.stream().filter(eligible).toList());
         chosen.freeze();
         victim = chosen;
+    }
+
+    private void pause(long span) {
+        Instance paused = chance.one(instances);
+        paused.freeze();
+        fleet.time().after(span, paused::thaw);
     }
 
     private boolean hasRelease(Instance instance, RolloutRecord record) {

@@ -33,6 +33,9 @@ public record KeyStatus(String key, Effect effect, String detail) {
     /** Starts the detail of a key whose value contradicts a condition that ahead-of-time processing has decided. */
     public static final String CONDITION_FIXED = "needs a new build, which decides the condition of ";
 
+    /** Follows the field or bean that has a key's new value, in the detail of an unknown effect. Released starters send this text. */
+    public static final String HAS_VALUE = " has the value, ";
+
     /** The maximum length of a key, in characters. */
     public static final int KEY_LENGTH_MAX = 256;
 
@@ -107,14 +110,17 @@ public record KeyStatus(String key, Effect effect, String detail) {
     public boolean isKnownToBeRead() {
         return effect == Effect.LIVE
                 || effect == Effect.RESTART_REQUIRED
-                || (effect == Effect.UNKNOWN && detail.contains(" has the value, "));
+                || (effect == Effect.UNKNOWN && detail.contains(HAS_VALUE));
+    }
+
+    /** Returns whether the value contradicts a condition that ahead-of-time processing has decided. */
+    public boolean hasFixedCondition() {
+        return detail.startsWith(CONDITION_FIXED);
     }
 
     /** Returns whether the detail is a warning of the instance. */
     public boolean hasWarning() {
-        return detail.startsWith(NOT_CHECKED)
-                || detail.startsWith(VARIABLE_UNSET)
-                || detail.startsWith(CONDITION_FIXED);
+        return detail.startsWith(NOT_CHECKED) || detail.startsWith(VARIABLE_UNSET) || hasFixedCondition();
     }
 
     private static String truncate(String text, int lengthMax) {

@@ -1,5 +1,6 @@
 package dev.attune.spring.live;
 
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.live.ReleaseAttempt.Finding;
@@ -25,7 +26,8 @@ final class BeanUsage {
         if (isSpring(bean))
             return holders.find(bean, key).map(holder -> heldBy(bean, holder)).orElseGet(() -> readAtStartup(bean));
         if (!isApplication(bean))
-            return finding(bean, Effect.UNKNOWN, type + " has the value, but its library may have copied the old one");
+            return finding(
+                    bean, Effect.UNKNOWN, type + KeyStatus.HAS_VALUE + "but its library may have copied the old one");
         return finding(bean, Effect.LIVE, type);
     }
 
@@ -61,8 +63,8 @@ final class BeanUsage {
     private static Finding heldBy(PropertiesBean bean, RuntimeHolders.Holding holder) {
         String type = bean.type().getSimpleName();
         String detail = holder.options()
-                ? type + " has the value, and " + holder.bean() + " may mix old and new values until a restart"
-                : type + " has the value, and " + holder.bean() + " may read it while running";
+                ? type + KeyStatus.HAS_VALUE + "and " + holder.bean() + " may mix old and new values until a restart"
+                : type + KeyStatus.HAS_VALUE + "and " + holder.bean() + " may read it while running";
         return new Finding(bean.name(), Effect.UNKNOWN, detail, holder.options());
     }
 

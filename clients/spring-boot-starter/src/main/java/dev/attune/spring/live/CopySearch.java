@@ -1,5 +1,6 @@
 package dev.attune.spring.live;
 
+import dev.attune.model.config.KeyStatus;
 import dev.attune.spring.live.CallWalker.Accesses;
 import dev.attune.spring.live.StartupCode.EntryMethod;
 import dev.attune.spring.live.StartupCode.Rerun;
@@ -55,21 +56,21 @@ final class CopySearch {
         for (boolean grown = true; grown; ) grown = repeated.removeIf(this::passOn);
         Optional<String> shared = fields.stream()
                 .filter(each -> Modifier.isStatic(each.getModifiers()))
-                .map(each -> "the static field " + each.getName()
-                        + " has the value, but other classes may have copied the old one")
+                .map(each -> "the static field " + each.getName() + KeyStatus.HAS_VALUE
+                        + "but other classes may have copied the old one")
                 .min(String::compareTo);
         return shared.or(() ->
                         listUnrepeated().filter(this::reads).findFirst().map(each -> describeCopy(each.describe())))
                 .or(() -> listUnrepeated()
                         .filter(this::exposes)
                         .findFirst()
-                        .map(each -> "the field has the value, but " + each.describe()
+                        .map(each -> "the field" + KeyStatus.HAS_VALUE + "but " + each.describe()
                                 + " passes the bean to code that may have copied the old one"))
                 .or(this::findExpression);
     }
 
     private static String describeCopy(String reader) {
-        return "the field has the value, but " + reader + " may have copied the old one";
+        return "the field" + KeyStatus.HAS_VALUE + "but " + reader + " may have copied the old one";
     }
 
     private void addHolder() {

@@ -2,6 +2,7 @@ package dev.attune.spring.live;
 
 import static dev.attune.spring.live.BeanUsage.finding;
 
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.bind.BindingRecorder;
 import dev.attune.spring.bind.InitCallbacks;
@@ -204,7 +205,7 @@ final class PropertiesStep implements ReleaseStep {
             return finding(
                     bean,
                     Effect.UNKNOWN,
-                    bean.type().getSimpleName() + " has the value, but its init method did not run again");
+                    bean.type().getSimpleName() + KeyStatus.HAS_VALUE + "but its init method did not run again");
         return found;
     }
 

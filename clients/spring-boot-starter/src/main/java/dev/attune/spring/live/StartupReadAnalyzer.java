@@ -1,5 +1,6 @@
 package dev.attune.spring.live;
 
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.live.MethodBody.Operation;
@@ -101,7 +102,7 @@ final class StartupReadAnalyzer implements ReleaseStep {
         return new Finding(
                 holder.bean(),
                 Effect.UNKNOWN,
-                "the field has the value, but the code that uses it could not be analyzed");
+                "the field" + KeyStatus.HAS_VALUE + "but the code that uses it could not be analyzed");
     }
 
     /** Adds the recreated beans that get a key in another way than from a holder, as from the environment. */

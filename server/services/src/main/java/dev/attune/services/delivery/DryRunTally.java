@@ -78,7 +78,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         KeyStatus status = row.entry.status();
         Warning warning = row.entry.warning();
         // Few of the applications that import a file read all its keys.
-        boolean hinted = !status.detail().isEmpty() && !status.detail().startsWith(KeyStatus.CONDITION_FIXED);
+        boolean hinted = !status.detail().isEmpty() && !status.hasFixedCondition();
         if (warning == Warning.NOT_READ && !hinted && read.contains(status.key())) warning = Warning.NONE;
         String detail = row.entry.toStatus().detail();
         String effect = warning == Warning.UNCHECKED

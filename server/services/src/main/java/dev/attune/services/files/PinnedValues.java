@@ -50,7 +50,7 @@ public final class PinnedValues {
             if (value == null
                     || value.equals(wanted.get(key))
                     || pin.pinned() == null
-                    || pin.why().equals(ManualOverride.BY_HAND)
+                    || pin.followsWrite()
                     || !holds(pin, file, key, value)) continue;
             kept = KeyEdits.set(file.file(), kept, key, value, NodeLimits.parsing());
             RequestWarnings.add(

@@ -24,8 +24,8 @@ public record ManualOverride(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Pinned pinned) {
     public static final int WHY_MAX = 512;
 
-    /** The message of the pin that follows a manual write by itself. */
-    public static final String BY_HAND = "set by hand";
+    /** The message of the pin that follows a manual write. It is all that marks such a pin in stored data. */
+    private static final String BY_HAND = "set by hand";
 
     /** A value in a file of the pin's application. */
     public record Pinned(String cluster, String file, String value) {
@@ -41,6 +41,16 @@ public record ManualOverride(
     public ManualOverride {
         if (why.length() > WHY_MAX)
             throw new IllegalArgumentException("why: " + why.length() + " characters (expected: <= 512)");
+    }
+
+    /** Returns the pin that follows a manual write. */
+    public static ManualOverride afterWrite(String author, long sinceMillis, long untilMillis) {
+        return new ManualOverride(author, sinceMillis, untilMillis, BY_HAND);
+    }
+
+    /** Returns whether this pin follows a manual write, and nobody has asked for it. */
+    public boolean followsWrite() {
+        return why.equals(BY_HAND);
     }
 
     public ManualOverride holding(Coordinate file, String value) {

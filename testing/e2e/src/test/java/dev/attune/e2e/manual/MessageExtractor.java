@@ -12,6 +12,7 @@ import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
+import dev.attune.model.config.KeyStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -78,6 +79,8 @@ final class MessageExtractor extends TreeScanner<@Nullable Void, Path> {
         if (tree instanceof ParenthesizedTree inner) return expand(inner.getExpression(), file, last);
         if (tree instanceof LiteralTree literal)
             return List.of(literal.getValue() instanceof Number ? "{}" : String.valueOf(literal.getValue()));
+        if (tree instanceof MemberSelectTree constant
+                && constant.getIdentifier().contentEquals("HAS_VALUE")) return List.of(KeyStatus.HAS_VALUE);
         if (tree instanceof BinaryTree sum && sum.getKind() == Tree.Kind.PLUS) {
             List<String> ends = expand(sum.getRightOperand(), file, last);
             return expand(sum.getLeftOperand(), file, last && ends.equals(List.of(""))).stream()

@@ -120,8 +120,8 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     /** Returns a pin if a user has overridden a key that a policy tunes. It never replaces a pin that a user has set. */
     Optional<ManualOverride> handPin(TargetFile target, String key, boolean moved) {
         if (!moved || (target.kind() == ReleaseKind.TUNING && !continuesTuning())) return Optional.empty();
-        String pin = at.snapshot().pinned(at.policy().id(), key, nowMillis);
-        if (!pin.isEmpty() && !pin.endsWith(ManualOverride.BY_HAND)) return Optional.empty();
+        Optional<ManualOverride> pin = at.snapshot().findPin(at.policy().id(), key, nowMillis);
+        if (pin.isPresent() && !pin.get().followsWrite()) return Optional.empty();
         return target.setting(key)
                 .filter(value ->
                         ManualValue.suspendsTuning(services.reads(), target.file(), key, value.text(), nowMillis))
@@ -141,7 +141,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     }
 
     private ManualOverride createPin(String author, TargetFile target, Setting value) {
-        return new ManualOverride(author, nowMillis, nowMillis + ManualValue.PIN_MILLIS, ManualOverride.BY_HAND)
+        return ManualOverride.afterWrite(author, nowMillis, nowMillis + ManualValue.PIN_MILLIS)
                 .holding(target.file(), value.text());
     }
 

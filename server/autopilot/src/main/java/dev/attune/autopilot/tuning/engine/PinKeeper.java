@@ -59,8 +59,7 @@ record PinKeeper(TuningServices services, LeaderTerm leadership, AppPolicies app
 
     /** The automatic pin also ends if its write is undone, although the tuned value is the same. */
     private boolean holds(ManualOverride pin, Coordinate file, String key, String value) {
-        boolean undone =
-                pin.why().equals(ManualOverride.BY_HAND) && DeclaredValues.isRestored(services.reads(), file, key);
+        boolean undone = pin.followsWrite() && DeclaredValues.isRestored(services.reads(), file, key);
         return !undone && new PinnedValues(services.reads(), services.clock()::millis).holds(pin, file, key, value);
     }
 

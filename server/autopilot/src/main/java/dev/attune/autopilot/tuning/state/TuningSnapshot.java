@@ -112,9 +112,11 @@ public final class TuningSnapshot {
 
     /** Describes the pin on a key; empty if there is none. */
     public String pinned(PolicyId policy, String key, long nowMillis) {
-        return hold(TuneKeys.pin(policy.environment(), policy.application(), key), nowMillis)
-                .map(ManualOverride::words)
-                .orElse("");
+        return findPin(policy, key, nowMillis).map(ManualOverride::words).orElse("");
+    }
+
+    public Optional<ManualOverride> findPin(PolicyId policy, String key, long nowMillis) {
+        return hold(TuneKeys.pin(policy.environment(), policy.application(), key), nowMillis);
     }
 
     private Optional<ManualOverride> hold(Bytes key, long nowMillis) {

@@ -301,6 +301,20 @@ class TunedDeploymentTest {
     }
 
     @Test
+    void pinWhoseMessageResemblesAnAutomaticOne_outlastsAWrite() {
+        fixture.holds.pin(
+                TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.empty(), 0, "must be set by hand");
+        fixture.files
+                .publisher()
+                .set(TuningFixture.ANA, TuningFixture.FILE, "queue.size", "200", WriteOptions.because(""));
+        fixture.steps(host, 6);
+
+        assertThat(fixture.holds.pins(TuningFixture.ANA, "prod", "orders").values())
+                .singleElement()
+                .matches(pin -> pin.untilMillis() == 0 && pin.why().equals("must be set by hand"));
+    }
+
+    @Test
     void pinWithAValue_keepsItsDuration() {
         var pin = fixture.holds.pin(
                 TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.of("99"), 7_200, "sale");

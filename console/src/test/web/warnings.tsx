@@ -18,7 +18,7 @@ test("the warning of any write is shown as text, and that of a preview is not", 
 });
 
 test("a warning without a code gets its own line, unless a dry run has received it", async (context) => {
-  const headers = { "Attune-Warning": "self-approved" };
+  const headers = { "Attune-Warning": "self-approved \\u8d85" };
   context.mock.method(globalThis, "fetch", () => Promise.resolve(new Response("{}", { headers })));
 
   let previewed = "";
@@ -26,7 +26,7 @@ test("a warning without a code gets its own line, unless a dry run has received 
   match(previewed, /self-approved/);
   doesNotMatch(render(<ToastHost />), /self-approved/);
   await call("POST", "/approve");
-  match(render(<ToastHost />), /class="block">self-approved</);
+  match(render(<ToastHost />), /class="block">self-approved 超</);
 });
 
 test("an accepted vote with a warning does not look clean", () => {

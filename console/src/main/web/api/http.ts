@@ -79,10 +79,14 @@ function parseWarnings(header: string): string[] {
   }
 }
 
+function decodeNote(header: string): string {
+  return header.replace(/\\u([0-9a-f]{4})/g, (_, hex: string) => String.fromCharCode(parseInt(hex, 16)));
+}
+
 function reportWarnings(headers: Headers, isWrite: boolean, { onWarning, onPreview }: RequestOptions): void {
   const warnings = parseWarnings(headers.get("Attune-Coded-Warnings") ?? "[]");
   // The server repeats some coded warnings for earlier clients, as the last values of this header.
-  let plain = headers.get("Attune-Warning") ?? "";
+  let plain = decodeNote(headers.get("Attune-Warning") ?? "");
   for (const each of warnings) plain = plain === each ? "" : plain.replace(`, ${each}`, "").replace(`${each}, `, "");
   if (plain && onWarning) onWarning(plain);
   else if (plain) warnings.push(plain);

@@ -93,11 +93,6 @@ public final class Reply {
         return header(REVISION_HEADER, Long.toString(revision));
     }
 
-    /** Adds a warning, which must be ASCII, if there is one. */
-    public Reply warning(Optional<String> warning) {
-        return warning.map(text -> header(ApiHeader.WARNING.fieldName(), text)).orElse(this);
-    }
-
     /** Returns the response for a caller that already has this content. */
     Reply notModified() {
         List<Map.Entry<String, String>> kept = headers.stream()

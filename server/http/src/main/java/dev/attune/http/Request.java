@@ -242,7 +242,9 @@ public final class Request {
         return CompletableFuture.supplyAsync(() -> warnings.collect(() -> memory.run(step)), workers);
     }
 
-    RequestWarnings warnings() {
-        return warnings;
+    /** Returns the response with the warnings and notes of this request. */
+    Reply addWarnings(Reply reply) {
+        return WarningHeaders.addTo(
+                reply, warnings, route().contract().headers().contains(ApiHeader.WARNING));
     }
 }

@@ -43,9 +43,7 @@ final class RequestRunner {
             admitted = admitted.thenRunAsync(() -> {}, start -> loop.runOnContext(go -> start.run()));
         }
         return admitted.thenCompose(start -> handler.handle(request))
-                .thenApply(reply -> count(
-                        request,
-                        EntityTags.condition(request, request.warnings().addTo(reply))))
+                .thenApply(reply -> count(request, EntityTags.condition(request, request.addWarnings(reply))))
                 .whenComplete((counted, failure) -> {
                     memory.release();
                     request.responseMemory().close();

@@ -3,42 +3,86 @@ package dev.attune.http;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The warnings of one request. A check adds its warning on the request's worker thread, and the protocol sends the list with a successful
- * response, so no write path can lose one. Equal warnings count once, because a write may be planned several times. Thread-safe.
+ * The warnings and notes of one request. A check adds them on the request's worker thread, and the protocol sends them with a successful response.
+ * A <i>warning</i> has a code, and fails a dry run with {@code --fail-on-warning}. A <i>note</i> has none, and no version of the CLI fails on it.
+ * Equal messages count once, because a write may be planned several times. In a background task, the static methods do nothing. Thread-safe.
  */
 public final class RequestWarnings {
-    private static final int PER_CODE_MAX = 100;
-    private static final int MESSAGE_LENGTH_MAX = 1000;
-    // By default, nginx answers 502 if all headers together exceed 4 KiB.
-    private static final int HEADERS_LENGTH_MAX = 3000;
+    static final int PER_CODE_MAX = 100;
+    static final int MESSAGE_LENGTH_MAX = 1000;
     private static final String OMITTED = "More warnings of this kind are omitted.";
     private static final ThreadLocal<RequestWarnings> CURRENT = new ThreadLocal<>();
 
-    private final Map<WarningCode, Set<String>> messages = new LinkedHashMap<>();
+    private final List<Entry> entries = new ArrayList<>();
 
-    /** Adds a warning to the request that this thread serves. Does nothing in a background task. */
+    /** @param code null for a note */
+    private record Entry(@Nullable WarningCode code, boolean ofDelivery, String message) {}
+
+    /** Adds a warning to the request that this thread serves. */
     public static void add(WarningCode code, String message) {
-        RequestWarnings current = CURRENT.get();
-        if (current != null) current.put(code, message);
+        add(new Entry(code, false, truncate(message, MESSAGE_LENGTH_MAX)));
     }
 
-    /** Removes and returns the warnings of this thread's request, for a response that has them in its body. */
+    /** Adds a note. A REST route sends it only if it declares {@link ApiHeader#WARNING}. */
+    public static void addNote(String message) {
+        add(new Entry(null, false, message));
+    }
+
+    /** Adds a note on what a committed write has reached or missed. Clients get all of these as their first note. */
+    public static void addDeliveryNote(String message) {
+        add(new Entry(null, true, message));
+    }
+
+    private static void add(Entry entry) {
+        RequestWarnings current = CURRENT.get();
+        if (current != null && !entry.message.isEmpty()) current.put(entry);
+    }
+
+    private synchronized void put(Entry entry) {
+        long similar = entries.stream().filter(each -> each.code == entry.code).count();
+        if (similar <= PER_CODE_MAX && !entries.contains(entry)) entries.add(entry);
+    }
+
+    /** Returns the position of the next warning or note, for {@link #discardSince}. */
+    public static int mark() {
+        RequestWarnings current = CURRENT.get();
+        return current == null ? 0 : current.count();
+    }
+
+    private synchronized int count() {
+        return entries.size();
+    }
+
+    /** Removes the warnings and notes of an attempt that is abandoned. */
+    public static void discardSince(int mark) {
+        RequestWarnings current = CURRENT.get();
+        if (current != null) current.retainFirst(mark);
+    }
+
+    private synchronized void retainFirst(int count) {
+        if (count < entries.size()) entries.subList(count, entries.size()).clear();
+    }
+
+    /** Removes and returns the warnings of this thread's request, for a response that has them in its body. The notes stay. */
     public static List<CodedWarning> drain() {
         RequestWarnings current = CURRENT.get();
-        return current == null ? List.of() : current.removeAll();
+        return current == null ? List.of() : current.removeWarnings();
     }
 
-    /** Runs a step on this thread, and collects its warnings here. */
+    private synchronized List<CodedWarning> removeWarnings() {
+        List<CodedWarning> all = list();
+        entries.removeIf(each -> each.code != null);
+        return all;
+    }
+
+    /** Runs a step on this thread, and collects its warnings and notes here. */
     public <T> T collect(Supplier<T> step) {
         RequestWarnings outer = CURRENT.get();
         CURRENT.set(this);
@@ -54,57 +98,31 @@ public final class RequestWarnings {
         return list(PER_CODE_MAX, MESSAGE_LENGTH_MAX);
     }
 
-    private synchronized List<CodedWarning> list(int perCodeMax, int lengthMax) {
+    synchronized List<CodedWarning> list(int perCodeMax, int lengthMax) {
+        if (entries.isEmpty()) return List.of();
+        Map<WarningCode, List<String>> byCode = new LinkedHashMap<>();
+        for (Entry each : entries)
+            if (each.code != null)
+                byCode.computeIfAbsent(each.code, any -> new ArrayList<>()).add(each.message);
         List<CodedWarning> all = new ArrayList<>();
-        messages.forEach((code, texts) -> {
+        byCode.forEach((code, texts) -> {
             texts.stream().limit(perCodeMax).forEach(each -> all.add(code.with(truncate(each, lengthMax))));
             if (texts.size() > perCodeMax) all.add(code.with(OMITTED));
         });
         return all;
     }
 
-    /** Returns the response with the warnings in a header. A long list is shortened, but keeps every code. */
-    synchronized Reply addTo(Reply reply) {
-        if (messages.isEmpty() || reply.status() >= 400) return reply;
-        Reply plain = reply;
-        // Earlier clients read only this header.
-        for (String each : messages.getOrDefault(WarningCode.NODE_UNREACHABLE, Set.of()))
-            plain = plain.warning(Optional.of(each.replaceAll("[^ -~]", "?")));
-        int room = HEADERS_LENGTH_MAX
-                - plain.headers().stream()
-                        .mapToInt(
-                                each -> each.getKey().length() + each.getValue().length())
-                        .sum();
-        String header = encode(list());
-        for (int count = PER_CODE_MAX / 2; count > 0 && header.length() > room; count /= 2)
-            header = encode(list(count, MESSAGE_LENGTH_MAX));
-        for (int length = MESSAGE_LENGTH_MAX / 2; length > 0 && header.length() > room; length /= 2)
-            header = encode(list(1, length));
-        return plain.header(CodedWarning.HEADER, header);
-    }
-
-    private synchronized void put(WarningCode code, String message) {
-        Set<String> texts = messages.computeIfAbsent(code, any -> new LinkedHashSet<>());
-        if (texts.size() <= PER_CODE_MAX) texts.add(truncate(message, MESSAGE_LENGTH_MAX));
-    }
-
-    private synchronized List<CodedWarning> removeAll() {
-        List<CodedWarning> all = list();
-        messages.clear();
-        return all;
+    /** Returns the notes, beginning with the one on the delivery. */
+    public synchronized List<String> listNotes() {
+        if (entries.isEmpty()) return List.of();
+        List<String> delivery = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (Entry each : entries) if (each.code == null) (each.ofDelivery ? delivery : notes).add(each.message);
+        if (!delivery.isEmpty()) notes.add(0, String.join("; ", delivery));
+        return notes;
     }
 
     private static String truncate(String text, int lengthMax) {
         return text.length() <= lengthMax ? text : text.substring(0, text.offsetByCodePoints(lengthMax, -1)) + "…";
-    }
-
-    /** Returns JSON in ASCII. */
-    private static String encode(List<CodedWarning> warnings) {
-        StringBuilder ascii = new StringBuilder();
-        Json.write(warnings).toUtf8().chars().forEach(each -> {
-            if (each <= '~') ascii.append((char) each);
-            else ascii.append("\\u").append(HexFormat.of().toHexDigits((char) each));
-        });
-        return ascii.toString();
     }
 }

@@ -5,19 +5,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.model.Bytes;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestWarningsTest {
-    private static Optional<String> sendAfter(Runnable checks) {
+    private static Reply respondAfter(boolean withNotes, Runnable checks) {
         var warnings = new RequestWarnings();
         Reply reply = warnings.collect(() -> {
             checks.run();
             return Reply.empty(204);
         });
-        return warnings.addTo(reply).header(CodedWarning.HEADER);
+        return WarningHeaders.addTo(reply, warnings, withNotes);
+    }
+
+    private static Optional<String> sendAfter(Runnable checks) {
+        return respondAfter(true, checks).header(CodedWarning.HEADER);
+    }
+
+    @Test
+    void notes_areSentWithoutACodeAndOnlyIfTheRouteDeclaresThem() {
+        Runnable checks = () -> {
+            RequestWarnings.addNote("超\r\n");
+            RequestWarnings.addDeliveryNote("one");
+            RequestWarnings.addDeliveryNote("two");
+            RequestWarnings.addNote("超".repeat(500));
+            assertThat(RequestWarnings.drain()).isEmpty();
+        };
+
+        assertThat(respondAfter(true, checks).headers())
+                .allMatch(each -> each.getKey().equals("Attune-Warning"))
+                .extracting(Map.Entry::getValue)
+                .containsExactly("one; two", "\\u8d85\\u000d\\u000a", "?".repeat(500));
+        assertThat(respondAfter(false, checks).headers()).isEmpty();
     }
 
     @Test
@@ -37,11 +59,7 @@ class RequestWarningsTest {
     @ParameterizedTest
     @CsvSource({"NODE_UNREACHABLE, true", "NOT_CHECKED, false"})
     void onlyAnUnreachableNode_isRepeatedForEarlierClients(WarningCode code, boolean repeated) {
-        var warnings = new RequestWarnings();
-        Reply reply = warnings.addTo(warnings.collect(() -> {
-            RequestWarnings.add(code, "node n3 did not respond");
-            return Reply.empty(204);
-        }));
+        Reply reply = respondAfter(true, () -> RequestWarnings.add(code, "node n3 did not respond"));
 
         assertThat(reply.header(CodedWarning.HEADER).orElseThrow()).contains("node n3");
         assertThat(reply.header("Attune-Warning"))

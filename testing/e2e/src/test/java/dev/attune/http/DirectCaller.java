@@ -32,8 +32,7 @@ public final class DirectCaller implements AutoCloseable {
         Request request = new Request(
                 caller, target, query, name -> Optional.empty(), Bytes.wrap(body), "127.0.0.1", memory, workers);
         try {
-            return toResult(
-                    request.warnings().addTo(route.handler().handle(request).join()));
+            return toResult(request.addWarnings(route.handler().handle(request).join()));
         } catch (CompletionException e) {
             if (e.getCause() instanceof AttuneException refusal && refusal.code() != ErrorCode.INTERNAL)
                 return toResult(Problems.reply(refusal));

@@ -7,6 +7,7 @@ import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.PartialResponses;
+import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.TokenForms;
@@ -28,10 +29,13 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * code. Not thread-safe.
  */
 public final class ApiClient {
+    private static final Pattern ESCAPE = Pattern.compile("\\\\u([0-9a-f]{4})");
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final int BULK_TIMEOUT_FACTOR = 9;
     private static final String CHECK_OUTCOME = "Check whether the change was applied before you retry.";
@@ -229,9 +234,18 @@ public final class ApiClient {
                 coded.add(WarningCode.OTHER.with(header));
             }
         }
-        for (String text : response.headers().allValues("Attune-Warning"))
-            if (coded.stream().noneMatch(each -> each.message().equals(text))) messages.accept("warning: " + text);
+        for (String header : response.headers().allValues("Attune-Warning")) {
+            String note = unescape(header);
+            if (coded.stream().noneMatch(each -> each.message().equals(note)))
+                messages.accept("warning: " + SafeText.line(note));
+        }
         coded.forEach(warnings);
+    }
+
+    private static String unescape(String note) {
+        return ESCAPE.matcher(note)
+                .replaceAll(
+                        match -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(match.group(1)))));
     }
 
     private HttpResponse<InputStream> awaitInstances(ApiRequest request, HttpResponse<InputStream> response) {

@@ -104,12 +104,10 @@ public final class UserRoutes implements Routes {
     private Reply delete(Request request) {
         users.delete(request.principal(), request.path("user"));
         int left = people.listHeld(request.principal(), request.path("user")).size();
-        return Reply.empty(204)
-                .warning(
-                        left == 0
-                                ? Optional.empty()
-                                : Optional.of("tokens with this name that are still valid: " + left
-                                        + ". Revoke them: attune user revoke NAME"));
+        if (left > 0)
+            RequestWarnings.addNote(
+                    "tokens with this name that are still valid: " + left + ". Revoke them: attune user revoke NAME");
+        return Reply.empty(204);
     }
 
     private Reply revoke(Request request) {
@@ -127,8 +125,8 @@ public final class UserRoutes implements Routes {
     }
 
     private static Reply toReply(int status, String name, Optional<String> chosen, String password) {
-        return Reply.json(status, new UserPassword(name, chosen.isPresent() ? null : password))
-                .warning(chosen.flatMap(each -> PasswordRules.findWeakness(name, each)));
+        chosen.flatMap(each -> PasswordRules.findWeakness(name, each)).ifPresent(RequestWarnings::addNote);
+        return Reply.json(status, new UserPassword(name, chosen.isPresent() ? null : password));
     }
 
     private static UserInfo toInfo(UserService.User user) {

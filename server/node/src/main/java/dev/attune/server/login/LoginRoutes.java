@@ -14,6 +14,7 @@ import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
@@ -105,8 +106,11 @@ public final class LoginRoutes implements Routes {
         return passwords
                 .changePassword(
                         request.principal(), orEmpty(body.current()), orEmpty(body.password()), request.address())
-                .thenApply(changed -> Reply.empty(204)
-                        .warning(PasswordRules.findWeakness(request.principal().name(), orEmpty(body.password()))));
+                .thenCompose(changed -> request.onWorker(() -> {
+                    PasswordRules.findWeakness(request.principal().name(), orEmpty(body.password()))
+                            .ifPresent(RequestWarnings::addNote);
+                    return Reply.empty(204);
+                }));
     }
 
     private static Reply toReply(TokenService.Created login) {

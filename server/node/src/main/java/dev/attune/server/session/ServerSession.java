@@ -260,24 +260,24 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void publish(ClientFrame.Publish frame) {
         notices.countWrite();
-        RequestWarnings coded = new RequestWarnings();
-        startFileCall(frame.id(), () -> startPublishing(frame, coded)
-                .thenCompose(done -> released(frame.id(), frame.file(), done, List.of(), coded)));
+        RequestWarnings warnings = new RequestWarnings();
+        startFileCall(frame.id(), () -> startPublishing(frame, warnings)
+                .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
     }
 
     /**
      * Waking a thread costs more than planning a small file. So one thread plans this session's small files in turn, starts their commits
-     * in batches, and does not wait for them. Only a large file, a vote or a further attempt gets a thread of its own.
+     * in batches, and does not wait for them. Only a large file, a vote, a further attempt or a likely warning gets a thread of its own.
      */
-    private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame, RequestWarnings coded) {
+    private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame, RequestWarnings warnings) {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
         Function<Supplier<PublishResult>, CompletableFuture<PublishResult>> worker =
-                write -> onWorker(() -> awaitOutcome(frame.id(), coded.collect(write)));
+                write -> onWorker(() -> warnings.collect(() -> awaitOutcome(frame.id(), write.get())));
         if (frameBytes > MemoryPool.SMALL_BYTES)
             return worker.apply(() -> publisher.publish(principal, frame.file(), frame.text(), options));
         return planner.submit(() -> runAsRequest(() ->
-                        coded.collect(() -> publisher.beginPublish(principal, frame.file(), frame.text(), options))))
+                        warnings.collect(() -> publisher.beginPublish(principal, frame.file(), frame.text(), options))))
                 .thenCompose(planned -> planned.start(worker));
     }
 
@@ -285,16 +285,13 @@ final class ServerSession implements ClientFrame.Handler {
     public void rollBack(ClientFrame.RollBack frame) {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
-        startFileCall(frame.id(), () -> onWorker(() -> {
-                    List<String> warnings = sendsWarnings()
-                            ? publisher.previewRollback(principal, frame.file(), frame.release(), true, options)
-                            : List.of();
-                    RequestWarnings coded = new RequestWarnings();
-                    PublishResult done =
-                            coded.collect(() -> publisher.rollback(principal, frame.file(), frame.release(), options));
-                    return released(frame.id(), frame.file(), awaitOutcome(frame.id(), done), warnings, coded);
-                })
-                .thenCompose(Function.identity()));
+        RequestWarnings warnings = new RequestWarnings();
+        startFileCall(frame.id(), () -> onWorker(() -> warnings.collect(() -> {
+                    if (sendsWarnings()) publisher.checkRollback(principal, frame.file(), frame.release(), true);
+                    return awaitOutcome(
+                            frame.id(), publisher.rollback(principal, frame.file(), frame.release(), options));
+                }))
+                .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
     }
 
     /**
@@ -347,23 +344,23 @@ final class ServerSession implements ClientFrame.Handler {
         });
     }
 
-    /** Completes with the response to a write. It takes a thread only if the warnings need the store. */
-    private CompletableFuture<byte[]> released(
-            long id, Coordinate file, PublishResult done, List<String> earlierWarnings, RequestWarnings coded) {
-        Function<List<String>, byte[]> encode = warnings -> ServerFrameCodec.encode(
-                new ServerFrame.Released(id, done.revision(), done.created(), done.release(), warnings));
-        if (!sendsWarnings()) return CompletableFuture.completedFuture(encode.apply(List.of()));
-        return services.files()
-                .publisher()
-                .findWarnings(principal, file, done, services.workers())
-                .thenApply(found -> {
-                    List<String> all = new ArrayList<>(List.of(done.delivery().warning()));
-                    all.addAll(earlierWarnings);
-                    all.addAll(found);
-                    coded.list().forEach(each -> all.add(each.message() + " [" + each.code() + "]"));
-                    all.removeIf(String::isEmpty);
-                    return encode.apply(all);
-                });
+    /** Completes with the response to a write. It takes a thread only if the content needs a check. */
+    private CompletableFuture<byte[]> released(long id, Coordinate file, PublishResult done, RequestWarnings warnings) {
+        PublishService publisher = services.files().publisher();
+        if (!sendsWarnings() || !publisher.needsContentCheck(principal, done))
+            return CompletableFuture.completedFuture(encodeReleased(id, done, warnings));
+        Supplier<byte[]> check = () -> {
+            publisher.checkContent(principal, file, done);
+            return encodeReleased(id, done, warnings);
+        };
+        return CompletableFuture.supplyAsync(() -> warnings.collect(check), services.workers());
+    }
+
+    private byte[] encodeReleased(long id, PublishResult done, RequestWarnings warnings) {
+        List<String> all = new ArrayList<>(warnings.listNotes());
+        warnings.list().forEach(each -> all.add(each.message() + " [" + each.code() + "]"));
+        return ServerFrameCodec.encode(new ServerFrame.Released(
+                id, done.revision(), done.created(), done.release(), sendsWarnings() ? all : List.of()));
     }
 
     private boolean sendsWarnings() {

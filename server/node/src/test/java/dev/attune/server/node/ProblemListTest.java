@@ -10,6 +10,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.consensus.MemberId;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.SessionProtocol;
 import dev.attune.ports.CrashableLink;
@@ -110,6 +111,16 @@ final class ProblemListTest {
             assertThat(write("expiry/apps/shared/files/db.properties", "v=2"))
                     .contains("instances-refused", "expiry/orders");
             assertThat(write("expiry/apps/orders/files/new.properties", "w=1")).contains("instances-refused");
+            try (AttuneClient writer = connect(call("POST", "tokens", "{'name': 'writer', 'role': 'publisher'}"))) {
+                Coordinate file = new Coordinate("expiry", "orders", "default", "new.properties");
+                assertThat(writer.files()
+                                .publish(file, Bytes.utf8("w=2"), "")
+                                .join()
+                                .warnings())
+                        .singleElement()
+                        .asString()
+                        .endsWith("[instances-refused]");
+            }
             assertThat(write("expiry/apps/shared/files/unread.properties", "v=2"))
                     .isEmpty();
         }

@@ -310,7 +310,8 @@ final class ChangeReleases {
         }
         DeliveryStatus status = prepared.commit(
                 view, held.unchanged(), writes, reason -> held.next(held.flow().refused(held.change(), reason)));
-        return Optional.of(toResult(next, pipeline.effects().addTo(status, prepared)));
+        pipeline.checks().runAfterCommit(prepared, status.revision());
+        return Optional.of(toResult(next, status));
     }
 
     /** Returns a released change as it is after its delivery. */

@@ -23,7 +23,6 @@ import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.WritePipeline;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,14 +43,11 @@ public final class ChangeRollback {
         this.audit = audit;
     }
 
-    /** The change that undoes another, and a warning about the secrets that it changes. */
-    public record Result(Delivered<Change> undo, Optional<String> warning) {}
-
-    Result run(Supplier<StoredChange> change, String undoId, String who, String message) {
+    Delivered<Change> run(Supplier<StoredChange> change, String undoId, String who, String message) {
         return transactions.run(view -> commit(view, change.get(), undoId, who, message));
     }
 
-    private Result commit(StoreView view, StoredChange held, String undoId, String who, String message) {
+    private Delivered<Change> commit(StoreView view, StoredChange held, String undoId, String who, String message) {
 
         String environment = held.environment();
         String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
@@ -71,7 +67,7 @@ public final class ChangeRollback {
      * @param strategy null for the default of the environment
      * @param undone the change that the batch reverses; null for none
      */
-    Result release(
+    Delivered<Change> release(
             StoreView view,
             Batch batch,
             @Nullable WriteStrategy strategy,
@@ -82,7 +78,6 @@ public final class ChangeRollback {
         String who = batch.metadata().author();
         String why = batch.metadata().message();
         PreparedWrite prepared = pipeline.prepareDelivery(view, batch, strategy, undoId);
-        Optional<String> warning = prepared.plan().describeRollback();
         List<ChangeEdit> edits = IntStream.range(0, items.size())
                 .mapToObj(i ->
                         toEdit(items.get(i), prepared.writes().moves().get(i).before()))
@@ -110,7 +105,8 @@ public final class ChangeRollback {
         if (!byRollout) writes.addAll(ChangeReleases.auditFiles(audit, who, environment, undo));
         if (prepared.committer() != null || byRollout) writes.addAll(storeTexts(view, environment, undoId, batch));
         DeliveryStatus status = prepared.commit(view, undone == null ? List.of() : undone.unchanged(), writes);
-        return new Result(ChangeReleases.toResult(undo, pipeline.effects().addTo(status, prepared)), warning);
+        pipeline.checks().runAfterCommit(prepared, status.revision());
+        return ChangeReleases.toResult(undo, status);
     }
 
     /** If its rollout is rolled back, the change can be released again, which needs its contents. */

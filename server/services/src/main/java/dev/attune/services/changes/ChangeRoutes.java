@@ -32,7 +32,6 @@ import dev.attune.services.rollouts.RolloutJson;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -265,15 +264,14 @@ public final class ChangeRoutes implements Routes {
                 ? changes.releaseInEmergency(
                         request.principal(), environment(request), id(request), FileRequests.message(request))
                 : changes.release(request.principal(), environment(request), id(request));
-        return released.map(ChangeJson::of)
-                .toReply()
-                .warning(changes.findStaleReferences(request.principal(), environment(request), released.result()));
+        changes.checkReferences(request.principal(), environment(request), released.result());
+        return released.map(ChangeJson::of).toReply();
     }
 
     private Reply rollback(Request request) {
-        ChangeRollback.Result result =
+        Delivered<Change> result =
                 changes.rollback(request.principal(), environment(request), id(request), FileRequests.message(request));
-        return result.undo().map(ChangeJson::of).toReply().warning(result.warning());
+        return result.map(ChangeJson::of).toReply();
     }
 
     private Reply close(Request request) {
@@ -299,9 +297,10 @@ public final class ChangeRoutes implements Routes {
 
     private Reply rollOut(Request request) {
         StartRolloutRequest body = request.json(StartRolloutRequest.class);
-        Optional<String> warning = changes.checkRollout(request.principal(), environment(request), id(request), body);
+        changes.checkRollout(request.principal(), environment(request), id(request), body);
         RolloutRecord record = changes.rollOut(request.principal(), environment(request), id(request), body);
-        return Reply.json(201, RolloutJson.record(record)).warning(warning).warning(changes.describeEffects(record));
+        changes.checkStarted(record);
+        return Reply.json(201, RolloutJson.record(record));
     }
 
     private Reply approve(Request request) {
@@ -312,7 +311,8 @@ public final class ChangeRoutes implements Routes {
                 environment(request),
                 id(request),
                 request.query("digest").orElse(""));
-        return toReply(approved).warning(changes.checkApprover(request.principal(), approved));
+        changes.checkApprover(request.principal(), approved);
+        return toReply(approved);
     }
 
     private Reply schedule(Request request) {
@@ -324,10 +324,8 @@ public final class ChangeRoutes implements Routes {
         long due = request.queryTime("at", 0);
         if (due <= 0) throw FileRequests.invalid("at: missing (expected: as in 2026-12-24T18:00:00Z)");
         StartRolloutRequest rollout = request.json(StartRolloutRequest.class);
-        Optional<String> warning =
-                changes.checkRollout(request.principal(), environment(request), id(request), rollout);
-        return toReply(changes.schedule(request.principal(), environment(request), id(request), due, rollout))
-                .warning(warning);
+        changes.checkRollout(request.principal(), environment(request), id(request), rollout);
+        return toReply(changes.schedule(request.principal(), environment(request), id(request), due, rollout));
     }
 
     private static Reply toReply(Change done) {

@@ -15,6 +15,7 @@ import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.format.Document;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -467,12 +468,10 @@ public final class ChangeService {
                 && held.change().isWrittenBy(caller.name());
     }
 
-    /** Returns a warning if only the compatibility level has let the caller approve a change. */
-    Optional<String> checkApprover(Principal caller, Change approved) {
-        return approved.isWrittenBy(caller.name())
-                        && !reads.compatibilityLevel().enables(Behavior.AUTHORS_NEED_OTHERS)
-                ? Optional.of("You approved what you wrote. From compatibility level 3, that is refused.")
-                : Optional.empty();
+    /** Adds a note if only the compatibility level has let the caller approve a change. */
+    void checkApprover(Principal caller, Change approved) {
+        if (approved.isWrittenBy(caller.name()) && !reads.compatibilityLevel().enables(Behavior.AUTHORS_NEED_OTHERS))
+            RequestWarnings.addNote("You approved what you wrote. From compatibility level 3, that is refused.");
     }
 
     public Change reject(Principal caller, String environment, String id, String why) {
@@ -564,16 +563,16 @@ public final class ChangeService {
         return released;
     }
 
-    /** Returns a warning if a request has another strategy than the approved one. */
-    Optional<String> checkRollout(Principal caller, String environment, String id, StartRolloutRequest given) {
-        return readAuthorized(caller, Verb.RELEASE, environment, id).isUnapproved(given)
-                ? Optional.of("The approval does not cover this strategy. From compatibility level 3, that is refused.")
-                : Optional.empty();
+    /** Adds a note if a request has another strategy than the approved one. */
+    void checkRollout(Principal caller, String environment, String id, StartRolloutRequest given) {
+        if (readAuthorized(caller, Verb.RELEASE, environment, id).isUnapproved(given))
+            RequestWarnings.addNote(
+                    "The approval does not cover this strategy. From compatibility level 3, that is refused.");
     }
 
-    /** Returns a warning if other files still refer to a secret that a released change has replaced. */
-    Optional<String> findStaleReferences(Principal caller, String environment, Change change) {
-        return IntStream.range(0, Math.min(change.results().size(), REFERENCE_CHECKS_MAX))
+    /** Adds a note if other files still refer to a secret that a released change has replaced. */
+    void checkReferences(Principal caller, String environment, Change change) {
+        IntStream.range(0, Math.min(change.results().size(), REFERENCE_CHECKS_MAX))
                 .mapToObj(i -> StaleReferences.describe(
                         reads,
                         caller,
@@ -581,7 +580,8 @@ public final class ChangeService {
                         change.results().get(i).before(),
                         change.results().get(i).after()))
                 .flatMap(Optional::stream)
-                .findFirst();
+                .findFirst()
+                .ifPresent(RequestWarnings::addNote);
     }
 
     /** Starts the rollout that the caller chooses, or else the one that the author requested. The change is released when that commits. */
@@ -596,7 +596,7 @@ public final class ChangeService {
     }
 
     /** Undoes a released change as a whole, as a new change. Fails with {@code CONFLICT} naming the file when one was changed since. */
-    public ChangeRollback.Result rollback(Principal caller, String environment, String id, String message) {
+    public Delivered<Change> rollback(Principal caller, String environment, String id, String message) {
         return rollback.run(
                 () -> readAuthorized(caller, Verb.ROLLBACK, environment, id), generateId(), caller.name(), message);
     }
@@ -618,8 +618,8 @@ public final class ChangeService {
         scheduler.releaseDue();
     }
 
-    /** Returns the warnings about a rollout that the caller has just started. */
-    Optional<String> describeEffects(RolloutRecord record) {
-        return pipeline.effects().describe(record.plan().files());
+    /** See {@link WriteChecks#runAfterStart}. */
+    void checkStarted(RolloutRecord record) {
+        pipeline.checks().runAfterStart(record);
     }
 }

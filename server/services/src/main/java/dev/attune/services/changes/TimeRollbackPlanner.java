@@ -49,7 +49,6 @@ final class TimeRollbackPlanner {
     private final List<RollbackPlan.Kept> kept = new ArrayList<>();
     private final RollbackDiff diff = new RollbackDiff();
     private final KeptSecrets secrets;
-    private final UndoneEmergencies emergencies;
     private long bytes;
 
     /** @param edits the edits with the contents that they lead to */
@@ -68,7 +67,6 @@ final class TimeRollbackPlanner {
         this.scope = scope;
         this.metadata = metadata;
         this.secrets = new KeptSecrets(store.compatibilityLevel());
-        this.emergencies = new UndoneEmergencies(store, scope.environment(), view.level());
         this.graph = new ImportGraph(view, scope.environment());
         this.history = new PastReleases(store, pipeline.rolloutIndex(), view, scope.timeMillis());
     }
@@ -172,7 +170,7 @@ final class TimeRollbackPlanner {
             bytes += then.content().size();
             if (bytes > Change.BYTES_MAX) throw refuseAsTooLarge();
             edits.put(edit, then.content());
-            diff.add(file, now, then, visible, emergencies.listKeys(snapshot, then.content()));
+            diff.add(file, now, then, visible, UndoneEmergencies.listKeys(snapshot, then.content()));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.RollbackPlan;
+import dev.attune.config.change.Change;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -11,6 +12,7 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DeliveryStatus;
 
 /** The HTTP routes for a rollback to a time. */
@@ -68,7 +70,7 @@ public final class TimeRollbackRoutes implements Routes {
         WriteStrategy strategy = request.query("strategy")
                 .map(word -> FileRequests.checked(() -> WriteStrategy.parse(word)))
                 .orElse(null);
-        ChangeRollback.Result result = service.release(
+        Delivered<Change> result = service.release(
                 request.principal(),
                 readScope(request),
                 new TimeRollbackService.Options(
@@ -76,7 +78,7 @@ public final class TimeRollbackRoutes implements Routes {
                         request.query("digest").orElse(""),
                         request.queryFlag("emergency"),
                         strategy));
-        return result.undo().map(ChangeJson::of).toReply().warning(result.warning());
+        return result.map(ChangeJson::of).toReply();
     }
 
     private Reply submit(Request request) {

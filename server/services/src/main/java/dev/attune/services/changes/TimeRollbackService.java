@@ -18,6 +18,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
 import java.time.Instant;
@@ -80,7 +81,7 @@ public final class TimeRollbackService {
     }
 
     /** Releases the rollback. Fails with {@code CONFLICT} if it is not the reviewed one any more. */
-    public ChangeRollback.Result release(Principal caller, RollbackScope scope, Options options) {
+    public Delivered<Change> release(Principal caller, RollbackScope scope, Options options) {
         caller.require(List.of(Verb.ROLLBACK), scope.environment(), scope.application(), "");
         String id = changes.generateId();
         return transactions.run(view -> {

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Previews, releases or submits the undo of a write whose files the caller may read. Thread-safe; blocks. */
 public final class WriteUndoer {
-    private final KeyspaceClient store;
     private final Transactions transactions;
     private final EditResolver resolver;
     private final BatchQueries queries;
@@ -50,7 +49,6 @@ public final class WriteUndoer {
     public record Options(String message, boolean emergency, @Nullable WriteStrategy strategy) {}
 
     public WriteUndoer(KeyspaceClient store, WritePipeline pipeline, ChangeService changes, Audit audit) {
-        this.store = store;
         this.transactions = new Transactions(store);
         this.resolver = new EditResolver(pipeline);
         this.queries = new BatchQueries(pipeline);
@@ -85,7 +83,6 @@ public final class WriteUndoer {
         Map<Coordinate, List<String>> importers = new Importers(view, Map.of())
                 .findApplications(
                         files.stream().filter(each -> each.settings().shared()).toList());
-        UndoneEmergencies emergencies = new UndoneEmergencies(store, environment, view.level());
 
         RollbackDiff diff = new RollbackDiff();
         for (int i = 0; i < files.size(); i++) {
@@ -110,7 +107,7 @@ public final class WriteUndoer {
                                 Map.of(),
                                 resolver.listRedeclared(file, undo, metadata)),
                         visible,
-                        emergencies.listKeys(file, content));
+                        UndoneEmergencies.listKeys(file, content));
             }
         }
         return diff.files();
@@ -131,12 +128,11 @@ public final class WriteUndoer {
         RollbackRules.requirePermissions(caller, edits, options.emergency);
 
         String id = changes.generateId();
-        ChangeRollback.Result done = transactions.run(view -> {
+        return transactions.run(view -> {
             Batch batch =
                     new Batch(edits, toMetadata(caller, target, options.message, options.emergency), Clearance.UNDO);
             return rollback.release(view, batch, options.strategy, id, null);
         });
-        return new Delivered<>(done.undo().result(), done.undo().status().warn(done.warning()));
     }
 
     public Change submit(Principal caller, String environment, UndoTarget target, String message) {

@@ -2,6 +2,7 @@ package dev.attune.services.delivery;
 
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -34,7 +35,6 @@ import dev.attune.services.votes.Poll;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
@@ -78,10 +78,11 @@ final class CheckedWrite {
             String reason = vote.tally().findObjection().map(this::explain).orElse(vote.reason());
             throw refuse(planned, reason, onRefusal.apply(reason));
         }
+        RequestWarnings.addDeliveryNote(vote.reason());
         DeliveryStatus status = vote.tally().countAgreed() == 0
                 ? publishUnchecked(planned, vote.tally())
                 : publish(planned, vote.tally());
-        return status.afterVote(vote.tally().countAgreed(), vote.reason());
+        return status.afterVote(vote.tally().countAgreed());
     }
 
     private DeliveryStatus publishUnchecked(PlannedWrites planned, FleetTally votes) {
@@ -183,9 +184,9 @@ final class CheckedWrite {
     }
 
     private DeliveryStatus succeed(Outcome outcome, FleetTally reports, String warning, long revision) {
-        DeliveryStatus status = DeliveryStatus.of(reports, revision)
-                .warn(reports.describeAbstentions())
-                .warn(Optional.of(warning).filter(text -> !text.isEmpty()));
+        DeliveryStatus status = DeliveryStatus.conclude(reports, revision);
+        reports.describeAbstentions().ifPresent(RequestWarnings::addDeliveryNote);
+        RequestWarnings.addDeliveryNote(warning);
         end(outcome, RolloutReasons.join(status.summary(), warning));
         return status;
     }

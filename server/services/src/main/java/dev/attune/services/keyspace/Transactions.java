@@ -1,5 +1,6 @@
 package dev.attune.services.keyspace;
 
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -14,7 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs read-modify-write code with optimistic concurrency. The code reads a {@link StoreView}, and commits with conditions on what it has read. If
- * another writer was faster, the code runs again on a new view, so it must have no other side effects. Thread-safe; blocks.
+ * another writer was faster, the code runs again on a new view, so it must have no other side effects. Only the last attempt leaves
+ * {@link RequestWarnings}. Thread-safe; blocks.
  */
 public final class Transactions {
     private static final int ATTEMPTS_MAX = 128;
@@ -87,7 +89,11 @@ public final class Transactions {
     /** Works like {@link #runOptimistically}, but only plans the first attempt on the caller's thread, without waiting for anybody. */
     public <T> PendingCommit<T> begin(Function<StoreView, Commit<T>> planner) {
         Function<StoreView, T> attempt = each -> planner.apply(each).runIn(each);
-        PendingCommit<T> again = worker -> worker.apply(() -> runOptimistically(attempt));
+        int mark = RequestWarnings.mark();
+        PendingCommit<T> again = worker -> worker.apply(() -> {
+            RequestWarnings.discardSince(mark);
+            return runOptimistically(attempt);
+        });
         StoreView view = new StoreView(store, ReadLevel.atLeast(newestCommit.get()), System.nanoTime());
         try {
             Commit<T> commit = view.runWithoutWaiting(planner);
@@ -100,7 +106,7 @@ public final class Transactions {
             }
             // A large plan must stay within the request that has reserved its memory.
             if (RequestMemory.isLarge()) return again;
-            return worker -> worker.apply(() -> run(view, commit::runIn, true, attempt));
+            return worker -> worker.apply(() -> run(view, mark, commit::runIn, true, attempt));
         } catch (StoreView.OutdatedException | AttuneException e) {
             if (view.hasWritten() && e instanceof AttuneException) throw e;
             return again;
@@ -116,11 +122,15 @@ public final class Transactions {
     }
 
     private <T> T run(ReadLevel firstLevel, boolean optimistic, Function<StoreView, T> code) {
-        return run(new StoreView(store, firstLevel, System.nanoTime()), code, optimistic, code);
+        return run(new StoreView(store, firstLevel, System.nanoTime()), RequestWarnings.mark(), code, optimistic, code);
     }
 
     private <T> T run(
-            StoreView firstView, Function<StoreView, T> first, boolean optimistic, Function<StoreView, T> later) {
+            StoreView firstView,
+            int mark,
+            Function<StoreView, T> first,
+            boolean optimistic,
+            Function<StoreView, T> later) {
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
             StoreView view = attempt == 1 ? firstView : firstView.forNextAttempt();
             try {
@@ -132,6 +142,7 @@ public final class Transactions {
             } catch (AttuneException e) {
                 if (!optimistic || attempt > 1 || view.hasWritten()) throw e;
             }
+            RequestWarnings.discardSince(mark);
         }
         throw new AttuneException(
                 ErrorCode.OVERLOADED, "Other writers changed the same data " + ATTEMPTS_MAX + " times meanwhile.");

@@ -6,10 +6,12 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.PinnedValues;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.secrets.Secrets;
@@ -30,11 +32,19 @@ final class BatchAdmitter {
     final EditValidator validator;
     final RunningRollouts rollouts;
     final RuleChecker rules;
+    final WriteEffects effects;
+    final WriteChecks checks;
     final FileSnapshot.SettingsCache settingsCache = new FileSnapshot.SettingsCache();
     private final VersionMerger.Parts merging;
     private final ReleaseGate gate;
 
-    BatchAdmitter(KeyspaceClient store, Audit audit, Secrets secrets, PolicyFiles policies, ContentChecker checker) {
+    BatchAdmitter(
+            KeyspaceClient store,
+            Audit audit,
+            Secrets secrets,
+            PolicyFiles policies,
+            ContentChecker checker,
+            InstanceReader instances) {
         this.store = store;
         this.parser = new ContentParser(secrets, store::compatibilityLevel);
         this.declared = new DeclaredValues(store, policies);
@@ -42,6 +52,8 @@ final class BatchAdmitter {
         this.validator = new EditValidator(store, checker, rolloutIndex, declared);
         this.rollouts = new RunningRollouts(store, rolloutIndex);
         this.rules = new RuleChecker(store, policies, checker.schemas(), audit);
+        this.effects = new WriteEffects(store, declared, new PinnedValues(store, audit::millis), instances);
+        this.checks = new WriteChecks(store, rules, effects);
         this.merging = new VersionMerger.Parts(checker, validator, rollouts);
         this.gate = new ReleaseGate(
                 new RolloutRules(secrets, policies, store::compatibilityLevel), audit, store::compatibilityLevel);
@@ -66,8 +78,7 @@ final class BatchAdmitter {
         store.requireFeatureIf(batch.edits().size() > SMALL_BATCH_FILES, ClusterFeature.LARGE_CHANGES);
         BatchPlanner planner = createPlanner(batch);
         Plan plan = planner.plan(view, settingsCache, ended);
-        plan.checkRules(rules);
-        ScheduleWarnings.checkWrite(view, plan);
+        checks.runBeforeCommit(view, plan);
         return new VersionMerger(merging, plan, planner.pending(), ended, mode).merge();
     }
 

@@ -85,7 +85,8 @@ final class BatchPlanner {
                 valid,
                 invalid.isEmpty() ? validator.checkTogether(List.copyOf(edits.values())) : List.of(),
                 invalid,
-                Set.of());
+                Set.of(),
+                replaced);
     }
 
     /** Returns the new contents of the batch, which imports and references mean. Call it after {@link #plan}. */

@@ -1,6 +1,5 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -8,7 +7,6 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.policies.PolicyRollout;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -57,19 +55,5 @@ public final class BatchQueries {
     /** Returns the rollout that keeps an ordinary write of this key out of its file; 0 for none. */
     public long findHolder(Coordinate file, String key) {
         return transactions.read(ReadLevel.STALE, view -> admitter.rollouts.findHolder(admitter.read(view, file), key));
-    }
-
-    /** Returns the warnings about the rollbacks among these edits. Returns none for a refusal, which the write reports. */
-    public Optional<String> describeRollbacks(List<FileEdit> edits, ReleaseMetadata metadata) {
-        List<FileEdit> rollbacks =
-                edits.stream().filter(FileEdit.RollBack.class::isInstance).toList();
-        if (rollbacks.isEmpty()) return Optional.empty();
-        try {
-            Batch batch = new Batch(rollbacks, metadata, Clearance.ROLLOUT);
-            return transactions.run(view -> admitter.admit(view, batch).describeRollback());
-        } catch (AttuneException e) {
-            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
-            return Optional.empty();
-        }
     }
 }

@@ -2,13 +2,12 @@ package dev.attune.services.pipeline;
 
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.Route;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.rules.FleetTally;
-import dev.attune.rollout.rules.RolloutReasons;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -17,16 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param votes how many instances accepted it; null if its strategy asks none, or if a rollout counts them
  * @param summary how many instances applied it; empty if none was asked
- * @param warning names the instances that did not respond; empty for none
  * @param open null once the outcome is final
  * @param revision a revision at which the write is stored; 0 before its commit
  */
-public record DeliveryStatus(
-        @Nullable Integer votes, String summary, String warning, @Nullable Open open, long revision) {
+public record DeliveryStatus(@Nullable Integer votes, String summary, @Nullable Open open, long revision) {
     /** The status of a write that asks no instance. */
-    public static final DeliveryStatus NONE = new DeliveryStatus(null, "", "", null, 0);
+    public static final DeliveryStatus NONE = new DeliveryStatus(null, "", null, 0);
     /** The status of a checked write that no voting instance reads. */
-    public static final DeliveryStatus NO_VOTERS = new DeliveryStatus(0, "", "", null, 0);
+    public static final DeliveryStatus NO_VOTERS = new DeliveryStatus(0, "", null, 0);
 
     private static final long END_MILLIS = 60_000;
 
@@ -37,34 +34,25 @@ public record DeliveryStatus(
      */
     public record Open(RolloutId rollout, LongFunction<DeliveryStatus> end) {}
 
-    /** Declares the headers that {@link #addTo} sets. */
+    /** Declares the headers that {@link #addTo} sets, and that of the notes. */
     public static Route declareOn(Route route) {
         return route.headers(ApiHeader.DELIVERY, ApiHeader.VOTES, ApiHeader.ROLLOUT, ApiHeader.WARNING);
     }
 
-    /** Returns the final status of a write with these reports. */
-    public static DeliveryStatus of(FleetTally reports, long revision) {
-        String warning = reports.describeSilence(any -> true)
-                .map(silent -> silent + ", which will get the release later")
-                .orElse("");
-        return new DeliveryStatus(
-                null, reports.countAll() == 0 ? "" : reports.describeApplied(), warning, null, revision);
+    /** Returns the final status of a write with these reports, and notes the instances that did not respond. */
+    public static DeliveryStatus conclude(FleetTally reports, long revision) {
+        reports.describeSilence(any -> true)
+                .ifPresent(silent -> RequestWarnings.addDeliveryNote(silent + ", which will get the release later"));
+        return new DeliveryStatus(null, reports.countAll() == 0 ? "" : reports.describeApplied(), null, revision);
     }
 
-    /** Returns this status with the number of votes, and with a first warning unless that is empty. */
-    public DeliveryStatus afterVote(int accepted, String unchecked) {
-        return new DeliveryStatus(accepted, summary, RolloutReasons.join(unchecked, warning), open, revision);
+    /** Returns this status with the number of votes. */
+    public DeliveryStatus afterVote(int accepted) {
+        return new DeliveryStatus(accepted, summary, open, revision);
     }
 
     public DeliveryStatus at(long committed) {
-        return new DeliveryStatus(votes, summary, warning, open, committed);
-    }
-
-    /** Returns this status with a further warning. */
-    public DeliveryStatus warn(Optional<String> more) {
-        if (more.isEmpty()) return this;
-        return new DeliveryStatus(
-                votes, summary, warning.isEmpty() ? more.get() : warning + "; " + more.get(), open, revision);
+        return new DeliveryStatus(votes, summary, open, committed);
     }
 
     /** Returns the HTTP status of the response: 202 while the outcome is open. */
@@ -86,7 +74,7 @@ public record DeliveryStatus(
     public DeliveryStatus await(long millis) {
         if (open == null) return this;
         DeliveryStatus later = open.end.apply(millis);
-        return votes == null ? later : later.afterVote(votes, warning);
+        return votes == null ? later : later.afterVote(votes);
     }
 
     /** Returns the failure that names the rollout of an undecided write. */
@@ -99,15 +87,13 @@ public record DeliveryStatus(
 
     /** Returns the response with this status in its headers. */
     public Reply addTo(Reply reply) {
-        Reply described = summary.isEmpty() ? reply : reply.header(ApiHeader.DELIVERY.fieldName(), toAscii(summary));
+        Reply described = summary.isEmpty()
+                ? reply
+                : reply.header(ApiHeader.DELIVERY.fieldName(), summary.replaceAll("[^ -~]", "?"));
         if (votes != null) described = described.header(ApiHeader.VOTES.fieldName(), votes.toString());
         if (open != null)
             described = described.header(
                     ApiHeader.ROLLOUT.fieldName(), open.rollout.environment() + "/" + open.rollout.number());
-        return warning.isEmpty() ? described : described.warning(Optional.of(toAscii(warning)));
-    }
-
-    private static String toAscii(String text) {
-        return text.replaceAll("[^ -~]", "?");
+        return described;
     }
 }

@@ -1,14 +1,18 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.policies.PolicyRollout;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Takes the steps of a write except its commit, and reports what it would do. Thread-safe; blocks. */
 public final class DryRuns {
@@ -78,5 +82,25 @@ public final class DryRuns {
                 return preview.describeRefusal(e);
             }
         });
+    }
+
+    /** Returns the instances that these moves would miss, and the tuning that they would end. */
+    public List<CodedWarning> previewEffects(List<FileMove> moves) {
+        try {
+            return transactions.run(view -> admitter.effects.list(view, moves, List.of(), Integer.MAX_VALUE));
+        } catch (AttuneException e) {
+            return List.of(WriteEffects.UNCHECKED);
+        }
+    }
+
+    /** Returns what a release of a valid content would miss, among the overlays that the caller may read. */
+    public List<MissedVersion> previewMissed(Coordinate file, Bytes content, Predicate<Coordinate> readable) {
+        try {
+            return transactions.run(
+                    view -> admitter.effects.createFinder().preview(admitter.read(view, file), content, readable));
+        } catch (InvalidDocumentException e) {
+            // A content that is one secret has no keys to compare. The write itself still warns.
+            return List.of();
+        }
     }
 }

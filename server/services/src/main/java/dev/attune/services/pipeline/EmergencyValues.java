@@ -112,9 +112,14 @@ record EmergencyValues(
         return SystemKeys.of(FOLDER + file);
     }
 
+    /** Returns the values of a file in the view of its snapshot. */
+    static Optional<EmergencyValues> read(FileSnapshot snapshot) {
+        return snapshot.view().get(key(snapshot.file())).map(stored -> decode(snapshot.view(), stored));
+    }
+
     /** Returns who deleted a file in an emergency or a rollback. The file must not exist. */
     static Optional<String> findDeleter(FileSnapshot snapshot) {
-        return snapshot.view().get(key(snapshot.file())).map(stored -> decode(snapshot.view(), stored).deleter);
+        return read(snapshot).map(EmergencyValues::deleter);
     }
 
     /** Returns the write that records the values of an emergency release or a rollback; empty for any other edit. */
@@ -142,8 +147,8 @@ record EmergencyValues(
         if (rollback && !LegacyProtection.recordsValues(snapshot.view().store())) changed = List.of();
         String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
         // An earlier value of the same key stays, because the instances may yet refuse this release.
-        List<Entry> entries = snapshot.view().get(key(file)).stream()
-                .flatMap(stored -> decode(snapshot.view(), stored).findCurrent(snapshot.format(), current).stream())
+        List<Entry> entries = read(snapshot).stream()
+                .flatMap(values -> values.findCurrent(snapshot.format(), current).stream())
                 .collect(Collectors.toCollection(ArrayList::new));
         for (String key : changed) {
             entries.removeIf(each -> each.key.equals(key) && isIn(each, after));

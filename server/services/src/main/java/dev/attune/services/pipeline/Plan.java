@@ -8,7 +8,6 @@ import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileSnapshot;
@@ -32,13 +31,15 @@ import org.jspecify.annotations.Nullable;
  * @param conditions hold while the checks that span several files do
  * @param failures the reason for each other edit, in the same order
  * @param merged the rollouts that go on beside the batch, whose locks do not count
+ * @param ended the rollouts that the batch ends
  */
 record Plan(
         Batch batch,
         List<PlannedEdit> files,
         List<Compare> conditions,
         Map<Coordinate, AttuneException> failures,
-        Set<Long> merged) {
+        Set<Long> merged,
+        Set<Long> ended) {
     /** See {@link ReleaseGate.AdmittedPlan#isUrgent}. */
     boolean isUrgent() {
         if (batch.metadata().has(Exemption.EMERGENCY)) return true;
@@ -90,10 +91,9 @@ record Plan(
                 .collect(Collectors.joining(" "));
     }
 
-    /** Warns of what a valid plan does to rules. An urgent write must not wait for that, and nobody reads the warnings of tuning. */
+    /** Warns of what a valid plan does to rules. An urgent write must not wait for that. */
     void checkRules(RuleChecker rules) {
-        if (failures.isEmpty() && !isUrgent() && batch.metadata().kind() != ReleaseKind.TUNING)
-            rules.checkWrite(listNextFiles());
+        if (failures.isEmpty() && !isUrgent()) rules.checkWrite(listNextFiles());
     }
 
     private List<NextFile> listNextFiles() {

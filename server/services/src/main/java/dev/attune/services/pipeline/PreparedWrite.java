@@ -4,7 +4,6 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -50,18 +49,6 @@ public record PreparedWrite(
         PlannedWrites all = complete(ownConditions, ownOperations);
         if (committer != null) return committer.commit(all, onRefusal);
         return statusWithoutVote.at(view.commit(all.conditions(), all.operations()));
-    }
-
-    /** Returns this write with a warning for its writer, if it succeeds. */
-    PreparedWrite warn(Optional<String> warning) {
-        Committer own = committer;
-        return new PreparedWrite(
-                plan,
-                writes,
-                statusWithoutVote.warn(warning),
-                own == null
-                        ? null
-                        : (all, onRefusal) -> own.commit(all, onRefusal).warn(warning));
     }
 
     /** Returns the writes together with the caller's, one of whose audit records gets the record of the write. */

@@ -32,11 +32,7 @@ public record PublishResult(
 
     /** Returns this result once it is final; see {@link DeliveryStatus#awaitEnd}. */
     public PublishResult awaitEnd() {
-        return withDelivery(delivery.awaitEnd());
-    }
-
-    PublishResult withDelivery(DeliveryStatus status) {
-        return new PublishResult(made, created, revision, unresolved, tuned, status);
+        return new PublishResult(made, created, revision, unresolved, tuned, delivery.awaitEnd());
     }
 
     /** Returns the release of an edit that has a content. */

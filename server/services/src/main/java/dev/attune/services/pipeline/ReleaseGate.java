@@ -31,15 +31,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a valid plan may be released now: it enforces freezes, approvals and rollout policies. Only this class can create an
  * {@link AdmittedPlan}, and only such a plan yields writes. Thread-safe; blocks.
  */
 public final class ReleaseGate {
-    private static final int WARNINGS_MAX = 5;
-
     private final RolloutRules rules;
     private final Audit audit;
     private final Supplier<CompatibilityLevel> level;
@@ -213,16 +210,11 @@ public final class ReleaseGate {
         }
 
         /** Returns what the author of a rollback must know, such as the secrets that it changes. */
-        public Optional<String> describeRollback() {
-            List<String> all = Stream.concat(
-                            warnings.stream(),
-                            plan.files().stream().flatMap(each -> each.resolved().describeRestoredSecrets().stream()))
-                    .toList();
-            String rest = all.size() > WARNINGS_MAX ? " More such warnings are omitted." : "";
-            return all.stream()
-                    .limit(WARNINGS_MAX)
-                    .reduce((one, other) -> one + " " + other)
-                    .map(text -> text.replaceAll("[^ -~]", "?") + rest);
+        List<String> describeRollback() {
+            List<String> all = new ArrayList<>(warnings);
+            plan.files()
+                    .forEach(each -> each.resolved().describeRestoredSecrets().ifPresent(all::add));
+            return all;
         }
 
         /** Returns the slowest of the rollout policies that name a changed key. */

@@ -3,12 +3,12 @@ package dev.attune.services.pipeline;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.StoreView;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,13 +18,12 @@ final class RolloutWarnings {
 
     private RolloutWarnings() {}
 
-    /** Returns the warning in ASCII. */
-    static Optional<String> describe(Plan plan, Set<Long> ended) {
-        if (ended.isEmpty() && plan.merged().isEmpty()) return Optional.empty();
+    static void check(Plan plan) {
+        if (plan.ended().isEmpty() && plan.merged().isEmpty()) return;
         FileSnapshot any = plan.files().get(0).snapshot();
         Set<Long> unnamed = new HashSet<>(plan.merged());
-        return Stream.concat(
-                        ended.stream()
+        Stream.concat(
+                        plan.ended().stream()
                                 .map(number ->
                                         describeEnded(any.view(), any.file().environment(), number)),
                         plan.files().stream()
@@ -34,8 +33,7 @@ final class RolloutWarnings {
                                         each.pointer().map(Pointer::findRollout).orElse(0L)))
                                 .map(RolloutWarnings::describeRunning))
                 .limit(NAMED_MAX)
-                .reduce((one, other) -> one + "; " + other)
-                .map(text -> text.replaceAll("[^ -~]", "?"));
+                .forEach(RequestWarnings::addDeliveryNote);
     }
 
     private static boolean mayMeanToStop(ReleaseMetadata metadata, ResolvedEdit edit) {

@@ -11,7 +11,6 @@ import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -67,11 +66,10 @@ public final class ScheduleWarnings {
         }
     }
 
-    /** Checks the edits of a plan. Nobody reads the warnings of tuning. */
+    /** Checks the edits of a plan. */
     static void checkWrite(StoreView view, Plan plan) {
-        if (plan.files().isEmpty()
-                || plan.batch().metadata().kind() == ReleaseKind.TUNING
-                || view.firstKey(ScheduledRelease.all()).isEmpty()) return;
+        if (plan.files().isEmpty() || view.firstKey(ScheduledRelease.all()).isEmpty()) return;
+
         ScheduleWarnings warnings =
                 new ScheduleWarnings(view, plan.files().get(0).snapshot().file().environment());
         for (Plan.PlannedEdit each : plan.files())

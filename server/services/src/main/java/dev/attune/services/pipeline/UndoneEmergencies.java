@@ -1,29 +1,21 @@
 package dev.attune.services.pipeline;
 
 import dev.attune.config.record.Excerpts;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
-import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.undo.RollbackIntent;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** Finds the emergency values that a rollback or a canary rule takes back. Its author may not know of them. Blocks. */
 public final class UndoneEmergencies {
     private static final int NAMES_LENGTH_MAX = 300;
 
-    private final Map<Coordinate, EmergencyValues> files;
+    private UndoneEmergencies() {}
 
-    public UndoneEmergencies(KeyspaceClient store, String environment, ReadLevel level) {
-        this.files = EmergencyValues.list(store, environment, level);
-    }
-
-    /** Returns the keys whose current emergency values a content lacks. A file without keys goes by its name. */
-    public List<String> listKeys(FileSnapshot snapshot, Bytes next) {
-        EmergencyValues values = files.get(snapshot.file());
+    /** Returns the keys whose emergency values a file has, and a content lacks. A file without keys goes by its name. */
+    public static List<String> listKeys(FileSnapshot snapshot, Bytes next) {
+        EmergencyValues values = EmergencyValues.read(snapshot).orElse(null);
         if (values == null) return List.of();
         List<EmergencyValues.Entry> kept = values.findCurrent(snapshot.format(), next);
         return values
@@ -35,23 +27,19 @@ public final class UndoneEmergencies {
                 .toList();
     }
 
-    /** Returns a warning in ASCII about the plan of a single file. A rollback to a time shows these keys in its diff instead. */
-    static Optional<String> describe(KeyspaceClient store, Plan plan) {
+    /** Checks the plan of a single file. A rollback to a time shows these keys in its diff instead. */
+    static void check(Plan plan) {
         ResolvedEdit edit = plan.files().get(0).resolved();
         Bytes next = edit.bytes();
         boolean canary = edit.edit() instanceof FileEdit.PutCanary;
         if (next == null
                 || !(canary
                         || (edit.edit() instanceof FileEdit.RollBack back
-                                && back.intent() instanceof RollbackIntent.ToRelease))) return Optional.empty();
-        FileSnapshot snapshot = edit.snapshot();
-        List<String> keys = new UndoneEmergencies(
-                        store, edit.file().environment(), snapshot.view().level())
-                .listKeys(snapshot, next);
-        if (keys.isEmpty()) return Optional.empty();
-        String names =
-                Excerpts.truncate(String.join(", ", keys), NAMES_LENGTH_MAX).replaceAll("[^ -~]", "?");
-        return Optional.of(
+                                && back.intent() instanceof RollbackIntent.ToRelease))) return;
+        List<String> keys = listKeys(edit.snapshot(), next);
+        if (keys.isEmpty()) return;
+        String names = Excerpts.truncate(String.join(", ", keys), NAMES_LENGTH_MAX);
+        RequestWarnings.addDeliveryNote(
                 canary
                         ? "this rule overrides the emergency value of " + names
                         : "this rollback undid the emergency value of " + names);

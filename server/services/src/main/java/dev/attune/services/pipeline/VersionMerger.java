@@ -91,7 +91,7 @@ final class VersionMerger {
         List<Compare> conditions = new ArrayList<>(plan.conditions());
         if (failures.isEmpty() && mode != Mode.URGENT)
             versions.forEach((name, copies) -> conditions.addAll(checkTogether(name, copies)));
-        return new Plan(plan.batch(), files, conditions, failures, merged);
+        return new Plan(plan.batch(), files, conditions, failures, merged, plan.ended());
     }
 
     private PlannedEdit merge(PlannedEdit edit) {

@@ -3,11 +3,8 @@ package dev.attune.services.pipeline;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdit;
-import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.model.AttuneException;
-import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.files.DeclaredValues;
@@ -16,26 +13,21 @@ import dev.attune.services.files.FileTuning;
 import dev.attune.services.files.ManualValue;
 import dev.attune.services.files.PinnedValues;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.policies.InstanceReader;
+import dev.attune.services.policies.PolicyFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Tells a writer which instances a write misses, and which tuning it ends. This runs after the commit, so it cannot delay or prevent an
- * emergency release. Thread-safe; blocks.
- */
-public final class WriteEffects {
-    private static final int WARNINGS_MAX = 5;
+/** Finds the instances that a write misses, and the tuning that it ends. Thread-safe; blocks. */
+final class WriteEffects {
+    static final CodedWarning UNCHECKED = WarningCode.NOT_CHECKED.with(
+            "Overlays, canary rules and tuned keys could not be compared with this write.");
 
     private final KeyspaceClient store;
-    private final Transactions transactions;
     private final DeclaredValues declared;
     private final PinnedValues pins;
     private final InstanceReader instances;
@@ -44,13 +36,20 @@ public final class WriteEffects {
     WriteEffects(KeyspaceClient store, DeclaredValues declared, PinnedValues pins, InstanceReader instances) {
         this.pins = pins;
         this.store = store;
-        this.transactions = new Transactions(store);
         this.declared = declared;
         this.instances = instances;
     }
 
-    /** Returns the status of a committed write with its warnings. */
-    public DeliveryStatus addTo(DeliveryStatus status, PreparedWrite write) {
+    /** Returns false if a write of this file can have no effects. It costs two local reads. */
+    boolean mayHaveAny(FileSnapshot before) {
+        if (!instances.listRefused(before.file().environment()).isEmpty()) return true;
+        return before.current() > 0
+                && (!before.present().gray().isEmpty()
+                        || PolicyFiles.hasPolicyFiles(before.view(), before.file())
+                        || !new Overlays().find(before).isEmpty());
+    }
+
+    List<CodedWarning> list(StoreView view, PreparedWrite write, int enough) {
         List<KeyEdit> named = write.plan().unwrap().batch().edits().get(0) instanceof FileEdit.EditKeys edit
                 ? edit.keys()
                 : List.of();
@@ -58,46 +57,14 @@ public final class WriteEffects {
                 .map(each -> new FileMove(each.file(), each.before(), each.after()))
                 .filter(each -> each.before() != each.after() || !named.isEmpty())
                 .toList();
-        return status.warn(describe(moves, named, ReadLevel.atLeast(status.revision())));
+        return list(view, moves, named, enough);
     }
 
-    /** Returns the warnings, in ASCII, for the moves of a rollout that has started. */
-    public Optional<String> describe(List<FileMove> moves) {
-        return describe(moves, List.of(), ReadLevel.LINEARIZABLE);
-    }
-
-    private Optional<String> describe(List<FileMove> moves, List<KeyEdit> named, ReadLevel level) {
-        return join(find(moves, named, level, WARNINGS_MAX));
-    }
-
-    /** Returns the warnings for the moves of a dry run. */
-    public List<CodedWarning> preview(List<FileMove> moves) {
-        return find(moves, List.of(), ReadLevel.LINEARIZABLE, Integer.MAX_VALUE);
-    }
-
-    private List<CodedWarning> find(List<FileMove> moves, List<KeyEdit> named, ReadLevel level, int enough) {
-        try {
-            return transactions.read(level, view -> listWarnings(view, moves, named, enough));
-        } catch (AttuneException e) {
-            return List.of(WarningCode.NOT_CHECKED.with(
-                    "Overlays, canary rules and tuned keys could not be compared with this write."));
-        }
-    }
-
-    /** Returns the first warnings as one text in ASCII. */
-    public static Optional<String> join(List<CodedWarning> warnings) {
-        return warnings.stream()
-                .map(CodedWarning::message)
-                .limit(WARNINGS_MAX)
-                .reduce((one, other) -> one + " " + other)
-                .map(text -> text.replaceAll("[^ -~]", "?")
-                        + (warnings.size() > WARNINGS_MAX ? " More such warnings are omitted." : ""));
-    }
-
-    private List<CodedWarning> listWarnings(StoreView view, List<FileMove> moves, List<KeyEdit> named, int enough) {
+    /** @param enough no further file is checked once there are more warnings than this */
+    List<CodedWarning> list(StoreView view, List<FileMove> moves, List<KeyEdit> named, int enough) {
         Map<Coordinate, FileMove> byFile = moves.stream().collect(Collectors.toMap(FileMove::file, each -> each));
         RefusedReaders.warn(view, instances, byFile.keySet());
-        MissedVersionFinder finder = new MissedVersionFinder(instances, store.compatibilityLevel());
+        MissedVersionFinder finder = createFinder();
         List<CodedWarning> warnings = new ArrayList<>();
         for (FileMove move : moves) {
             if (move.before() == 0 || move.after() == 0 || warnings.size() > enough) continue;
@@ -127,6 +94,10 @@ public final class WriteEffects {
         return warnings;
     }
 
+    MissedVersionFinder createFinder() {
+        return new MissedVersionFinder(instances, store.compatibilityLevel());
+    }
+
     private Optional<String> describeTuning(FileSnapshot snapshot, FileTuning.Replacement change) {
         Coordinate file = snapshot.file();
         String policy = change.policy().metadata().name();
@@ -145,16 +116,5 @@ public final class WriteEffects {
         return Optional.ofNullable(change.tuned())
                 .map(tuned -> "Policy " + policy + " had tuned " + change.key() + " to " + tuned
                         + ", and starts again from the new value.");
-    }
-
-    /** Returns what a release of a valid content would miss, among the overlays that the caller may read. */
-    public List<MissedVersion> previewMissed(Coordinate file, Bytes content, Predicate<Coordinate> readable) {
-        try {
-            return transactions.run(view -> new MissedVersionFinder(instances, store.compatibilityLevel())
-                    .preview(FileSnapshot.read(view, cache, file), content, readable));
-        } catch (InvalidDocumentException e) {
-            // A content that is one secret has no keys to compare. The write itself still warns.
-            return List.of();
-        }
     }
 }

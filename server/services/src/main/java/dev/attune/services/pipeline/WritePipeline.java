@@ -11,7 +11,6 @@ import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
-import dev.attune.services.files.PinnedValues;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.imports.ReferenceBinder;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -25,7 +24,6 @@ import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -47,9 +45,9 @@ import org.jspecify.annotations.Nullable;
  *       tuning policy with its own records. {@link InstanceDelivery} asks the instances before that, and waits for their reports after it.
  * </ol>
  *
- * <p>The first two steps are those of {@link BatchAdmitter}, and lock nothing. The transaction compares the revisions
- * that the plan depends on, and {@link Transactions} repeats all three steps if another writer was faster. While the outcome of
- * a write is open, the next writer of its file waits, and then plans again. An urgent write does not wait. Thread-safe; blocks.
+ * <p>{@link BatchAdmitter} takes the first two steps, and locks nothing. The transaction compares the revisions that the plan depends on, and
+ * {@link Transactions} repeats all three steps if another writer was faster. While the outcome of a write is open, the next writer of its file
+ * waits, and then plans again. An urgent write does not wait. {@link WriteChecks} lists the checks that only warn. Thread-safe; blocks.
  */
 public final class WritePipeline {
     final BatchAdmitter admitter;
@@ -57,7 +55,6 @@ public final class WritePipeline {
     private final KeyspaceClient store;
     private final Transactions transactions;
     private final Audit audit;
-    private final WriteEffects effects;
 
     public WritePipeline(
             KeyspaceClient store,
@@ -67,12 +64,11 @@ public final class WritePipeline {
             ContentChecker checker,
             InstanceReader instances,
             InstanceDelivery delivery) {
-        this.admitter = new BatchAdmitter(store, audit, secrets, policies, checker);
+        this.admitter = new BatchAdmitter(store, audit, secrets, policies, checker, instances);
         this.delivery = delivery;
         this.store = store;
         this.transactions = new Transactions(store);
         this.audit = audit;
-        this.effects = new WriteEffects(store, admitter.declared, new PinnedValues(store, audit::millis), instances);
     }
 
     /**
@@ -107,14 +103,18 @@ public final class WritePipeline {
 
     private PublishResult commit(StoreView view, SingleWrite write) {
         PublishResult result = write.toCommit().runIn(view);
-        return result.withDelivery(effects.addTo(result.delivery(), write.prepared));
+        admitter.checks.runAfterCommit(write.prepared, result.revision());
+        return result;
     }
 
-    /** Plans a {@link #write} for a caller that has no thread to wait in, and no use for warnings; see {@link Transactions#begin}. */
+    /** Plans a {@link #write} for a caller that has no thread to wait in; see {@link Transactions#begin}. */
     public Transactions.PendingCommit<PublishResult> beginWrite(
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions.begin(view ->
-                planOne(view, List.of(edit), metadata, attached, strategy).toCommit());
+        return transactions.begin(view -> {
+            SingleWrite write = planOne(view, List.of(edit), metadata, attached, strategy);
+            // Only a plain commit needs no thread.
+            return admitter.checks.mayWarnAfterCommit(write.prepared) ? same -> commit(same, write) : write.toCommit();
+        });
     }
 
     /** The write of one edit, and the records that share its transaction. */
@@ -198,11 +198,7 @@ public final class WritePipeline {
                 status.revision(),
                 Set.of(),
                 tuned,
-                plan.files().size() > 1
-                        ? status
-                        : DeliveryStatus.NONE
-                                .at(status.revision())
-                                .warn(Optional.of(status.warning()).filter(text -> !text.isEmpty())));
+                plan.files().size() > 1 ? status : DeliveryStatus.NONE.at(status.revision()));
     }
 
     /**
@@ -233,10 +229,7 @@ public final class WritePipeline {
                                 || admitter.addOverlapping(plan, replaced)
                         : replaced.addAll(delivery.findWritesInFlight(view, plan));
             }
-            if (!endsMore)
-                return delivery.prepare(view, order)
-                        .warn(RolloutWarnings.describe(plan.unwrap(), replaced))
-                        .warn(UndoneEmergencies.describe(store, plan.unwrap()));
+            if (!endsMore) return delivery.prepare(view, order);
         }
     }
 
@@ -269,9 +262,9 @@ public final class WritePipeline {
                 prepareDelivery(view, batch, WriteStrategy.IMMEDIATE, "").writes());
     }
 
-    /** Returns the source of the warnings for a caller that commits a write itself. */
-    public WriteEffects effects() {
-        return effects;
+    /** Returns the checks that a caller must run after it has committed a write itself. */
+    public WriteChecks checks() {
+        return admitter.checks;
     }
 
     public DeclaredValues declared() {

@@ -58,6 +58,7 @@ public final class CanaryRoutes implements Routes {
         table.add(WriteRequests.publishing(Route.put(RULE, Permission.PUBLISH, "putGrayRule", this::put))
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts(GrayRuleRequest.class)
+                .headers(ApiHeader.WARNING)
                 .returns(204)
                 .summary("Creates or replaces a rule. Without text, only its audience changes."));
         table.add(WriteRequests.withReason(Route.delete(RULE, Permission.PUBLISH, "dropGrayRule", this::drop))

@@ -54,7 +54,7 @@ record LevelWarnings(CompatibilityLevel level, FileService files) {
         return new SecretComparison(parse(file, before), parse(file, read(caller, file, release, release.number())))
                 .findPlaintext().stream()
                         .findFirst()
-                        .map(key -> Excerpts.truncate(key, 200).replaceAll("[^ -~]", "?")
+                        .map(key -> Excerpts.truncate(key, 200)
                                 + " was a secret and is now stored in plaintext; put " + SecretSyntax.MARK
                                 + " before its value, as compatibility level 2 does");
     }

@@ -23,7 +23,6 @@ import dev.attune.services.files.FileRoutes;
 import dev.attune.services.files.FileService;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.PublishResult;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -112,25 +111,19 @@ public final class PublishRoutes implements Routes {
         WriteOptions options = readOptions(request);
         PublishResult done = publisher.publish(
                 request.principal(), FileRequests.coordinate(request), request.body(), options.withFormat(format));
-        Reply reply = published(done, WriteRequests.warnOfJoinedLines(request));
-        for (String warning : publisher.findLevelWarnings(request.principal(), FileRequests.coordinate(request), done))
-            reply = reply.warning(Optional.of(warning));
-        return reply.warning(findStaleReferences(request, done));
+        publisher.checkContent(request.principal(), FileRequests.coordinate(request), done);
+        return published(done, WriteRequests.warnOfJoinedLines(request));
     }
 
     private Reply setKey(Request request) {
         String value = Documents.decode(request.body());
         PublishResult done = editKey(request, value);
+        publisher.checkReferences(request.principal(), FileRequests.coordinate(request), done);
         // Most values are one line. A long one may be a certificate whose lines were joined.
         return published(
-                        done,
-                        WriteRequests.warnOfJoinedLines(request)
-                                .filter(warning -> value.length() > LINE_LENGTH || value.contains("-----BEGIN")))
-                .warning(findStaleReferences(request, done));
-    }
-
-    private Optional<String> findStaleReferences(Request request, PublishResult done) {
-        return publisher.findStaleReferences(request.principal(), FileRequests.coordinate(request), done);
+                done,
+                WriteRequests.warnOfJoinedLines(request)
+                        .filter(warning -> value.length() > LINE_LENGTH || value.contains("-----BEGIN")));
     }
 
     private PublishResult editKey(Request request, @Nullable String value) {
@@ -173,23 +166,19 @@ public final class PublishRoutes implements Routes {
         long to = readTarget(request);
         Coordinate file = FileRequests.coordinate(request);
         WriteOptions options = readOptions(request);
-        List<String> warnings =
-                publisher.previewRollback(request.principal(), file, to, FileRequests.force(request), options);
+        publisher.checkRollback(request.principal(), file, to, FileRequests.force(request));
         PublishResult done = publisher.rollback(request.principal(), file, to, options);
-        Reply reply = published(done);
-        for (String warning : warnings) reply = reply.warning(Optional.of(warning));
-        return reply.warning(findStaleReferences(request, done));
+        publisher.checkReferences(request.principal(), file, done);
+        return published(done);
     }
 
     private Reply delete(Request request) {
         Coordinate file = FileRequests.coordinate(request);
         boolean force = FileRequests.force(request);
-        Optional<String> warning = publisher.checkDeletion(request.principal(), file, force);
+        publisher.checkDeletion(request.principal(), file, force);
         PublishResult done = publisher.delete(request.principal(), file, force, readOptions(request));
         return done.delivery()
-                .addTo(Reply.empty(done.delivery().toHttpStatus(204))
-                        .revision(done.revision())
-                        .warning(warning));
+                .addTo(Reply.empty(done.delivery().toHttpStatus(204)).revision(done.revision()));
     }
 
     static Reply published(PublishResult done) {

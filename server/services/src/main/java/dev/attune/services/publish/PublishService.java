@@ -8,6 +8,7 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
@@ -32,11 +33,7 @@ import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,8 +121,7 @@ public final class PublishService {
     /** Returns the overlays and canary rules that a release of this content would miss. */
     public List<MissedVersion> previewMissed(Principal caller, Coordinate file, Bytes content) {
         caller.require(file, Verb.READ);
-        return pipeline.effects()
-                .previewMissed(file, content, each -> caller.rights().allows(Verb.READ, each));
+        return dryRuns.previewMissed(file, content, each -> caller.rights().allows(Verb.READ, each));
     }
 
     /** Makes a new release with the content of an earlier one. Fails with {@code NOT_FOUND} if there is no such release. */
@@ -155,17 +151,10 @@ public final class PublishService {
         return dryRuns.preview(file, content, base, WriteOptions.because("").toMetadata(caller, file, clock));
     }
 
-    /** Returns the warnings for a release that the caller has just made. */
-    List<String> findLevelWarnings(Principal caller, Coordinate file, PublishResult done) {
-        return done.created()
-                ? new LevelWarnings(store.compatibilityLevel(), files).find(caller, file, done.release())
-                : List.of();
-    }
-
-    /** Returns the warning for a deletion; see {@link DependencyCheck}. */
-    Optional<String> checkDeletion(Principal caller, Coordinate file, boolean force) {
+    /** Notes the files that a deletion leaves without their schema; see {@link DependencyCheck}. */
+    void checkDeletion(Principal caller, Coordinate file, boolean force) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return new DependencyCheck(store, file, force).checkDeletion();
+        new DependencyCheck(store, file, force).checkDeletion().ifPresent(RequestWarnings::addDeliveryNote);
     }
 
     /** Returns whether approvals or a freeze apply to a rollback. */
@@ -178,37 +167,35 @@ public final class PublishService {
         return new Transactions(store).run(view -> new FileRollbackPlan(queries.findRestriction(view, batch)));
     }
 
-    /** Returns the warnings of a rollback: the imports that it lacks (see {@link DependencyCheck}), and the secrets that it changes. */
-    public List<String> previewRollback(
-            Principal caller, Coordinate file, long number, boolean force, WriteOptions options) {
+    /** Notes the imports that an earlier release lacks; see {@link DependencyCheck}. */
+    public void checkRollback(Principal caller, Coordinate file, long number, boolean force) {
         caller.require(file, Verb.ROLLBACK);
-        Optional<String> imports = new DependencyCheck(store, file, force).checkRollback(number);
-        Optional<String> effect = queries.describeRollbacks(
-                List.of(new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number)),
-                options.toMetadata(caller, file, clock));
-        return Stream.concat(imports.stream(), effect.stream()).toList();
+        new DependencyCheck(store, file, force).checkRollback(number).ifPresent(RequestWarnings::addNote);
     }
 
-    /** Completes with the warnings about the content of the caller's release. It uses {@code worker} only if they need the store. */
-    public CompletableFuture<List<String>> findWarnings(
-            Principal caller, Coordinate file, PublishResult done, Executor worker) {
+    /** Returns false if {@link #checkContent} would find nothing. Does not block. */
+    public boolean needsContentCheck(Principal caller, PublishResult done) {
         caller.require(Permission.KNOWN);
-        if (!new LevelWarnings(store.compatibilityLevel(), files).mayApply(done.release())
-                && !SecretSyntax.mayHaveEncrypted(done.release().text()))
-            return CompletableFuture.completedFuture(List.of());
-        return CompletableFuture.supplyAsync(
-                () -> Stream.concat(
-                                findLevelWarnings(caller, file, done).stream(),
-                                findStaleReferences(caller, file, done).stream())
-                        .toList(),
-                worker);
+        return done.created()
+                && (new LevelWarnings(store.compatibilityLevel(), files).mayApply(done.release())
+                        || SecretSyntax.mayHaveEncrypted(done.release().text()));
     }
 
-    /** Returns a warning that names the files whose references still have a secret that this release has replaced. */
-    Optional<String> findStaleReferences(Principal caller, Coordinate file, PublishResult done) {
+    /** Notes what a higher level would change in a content that the caller has just released, and the references that it leaves behind. */
+    public void checkContent(Principal caller, Coordinate file, PublishResult done) {
+        if (!needsContentCheck(caller, done)) return;
+        new LevelWarnings(store.compatibilityLevel(), files)
+                .find(caller, file, done.release())
+                .forEach(RequestWarnings::addNote);
+        checkReferences(caller, file, done);
+    }
+
+    /** Notes the files whose references still have a secret that this release has replaced. */
+    void checkReferences(Principal caller, Coordinate file, PublishResult done) {
         Release release = done.release();
-        if (!done.created() || !SecretSyntax.mayHaveEncrypted(release.text())) return Optional.empty();
-        return StaleReferences.describe(store, caller, file, release.parent(), release.number());
+        if (done.created() && SecretSyntax.mayHaveEncrypted(release.text()))
+            StaleReferences.describe(store, caller, file, release.parent(), release.number())
+                    .ifPresent(RequestWarnings::addNote);
     }
 
     /** Encrypts the secrets of an application again with the node's first key, in the files that the caller administers. Returns the new releases. */

@@ -48,13 +48,13 @@ import dev.attune.services.notify.delivery.RolloutWebhook;
 import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Batch;
-import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.QueuedEdits;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.pipeline.WriteChecks;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.pipeline.WriteRecords;
 import dev.attune.services.policies.PolicyRollout;
@@ -145,6 +145,7 @@ public final class RolloutOperations {
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
             if (request.taken() == RolloutRequest.Taken.QUEUE)
                 QueuedEdits.warnOfReplaced(plan, reads.compatibilityLevel());
+            pipeline.checks().runBeforeStart(plan);
             RolloutRequest.Load audited = given ? auditOverride(environment, request, plan, load, who) : load;
             return new Started(commit(view, environment, plan, chosen, audited, metadata, !awaited.isEmpty()), awaited);
         });
@@ -154,15 +155,9 @@ public final class RolloutOperations {
         return started.record;
     }
 
-    /** Returns the warnings about the rollbacks among these edits. */
-    Optional<String> describeRollbacks(List<FileEdit> edits, String who) {
-        return new BatchQueries(pipeline)
-                .describeRollbacks(edits, new ReleaseMetadata(who, "", clock.millis(), ReleaseMetadata.ANY_BASE));
-    }
-
-    /** Returns the warnings about a rollout that has started; see {@link WriteEffects}. */
-    Optional<String> describeEffects(RolloutRecord record) {
-        return pipeline.effects().describe(record.plan().files());
+    /** See {@link WriteChecks#runAfterStart}. */
+    void checkStarted(RolloutRecord record) {
+        pipeline.checks().runAfterStart(record);
     }
 
     List<FileEdit> planUndo(RolloutRecord record) {

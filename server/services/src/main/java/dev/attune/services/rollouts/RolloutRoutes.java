@@ -25,7 +25,6 @@ import dev.attune.rollout.record.Target;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.instances.InstanceJson;
 import dev.attune.services.outcomes.RolloutHistory;
-import dev.attune.services.pipeline.FileEdit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -97,8 +96,8 @@ public final class RolloutRoutes implements Routes {
                             number(request),
                             kind,
                             FileRequests.message(request));
-                    return Reply.json(200, RolloutJson.record(record))
-                            .warning(rollouts.checkCommand(request.principal(), record, kind));
+                    rollouts.checkCommand(request.principal(), record, kind);
+                    return Reply.json(200, RolloutJson.record(record));
                 })
                 .query("message", "why, in your words")
                 .headers(ApiHeader.WARNING)
@@ -107,34 +106,30 @@ public final class RolloutRoutes implements Routes {
                 .summary(summary));
     }
 
-    private RolloutService.Started start(Request request) {
+    private RolloutRecord start(Request request) {
         StartRolloutRequest body = request.json(StartRolloutRequest.class);
         String environment = environment(request);
         String message = body.message() == null ? "" : body.message();
         if (message.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
         var reader = new RolloutRequestReader(body);
         RolloutRequest how = reader.toRequest(message);
-        List<FileEdit> edits = reader.toEdits(environment);
-        Optional<String> warning = rollouts.describeRollbacks(request.principal(), edits);
-        return rollouts.describe(rollouts.start(request.principal(), environment, how, edits), warning);
+        return rollouts.start(request.principal(), environment, how, reader.toEdits(environment));
     }
 
     private Reply rollBack(Request request) {
-        RolloutService.Started started = rollouts.rollBack(
+        RolloutRecord started = rollouts.rollBack(
                 request.principal(),
                 environment(request),
                 number(request),
                 request.query("strategy").orElse(null),
                 FileRequests.message(request));
-        return Reply.json(201, RolloutJson.record(started.record())).warning(started.warning());
+        return Reply.json(201, RolloutJson.record(started));
     }
 
     /** Starts a rollout, and waits for its end if the request asks for that. */
     private CompletableFuture<Reply> startAndWait(Request request) {
         long wait = waitMillis(request);
-        return request.onWorker(() -> start(request))
-                .thenCompose(started -> respondToStart(request, started.record(), wait)
-                        .thenApply(reply -> reply.warning(started.warning())));
+        return request.onWorker(() -> start(request)).thenCompose(started -> respondToStart(request, started, wait));
     }
 
     private CompletableFuture<Reply> respondToStart(Request request, RolloutRecord record, long wait) {

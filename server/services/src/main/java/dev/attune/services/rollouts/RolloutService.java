@@ -5,6 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.instance.FleetView;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +56,8 @@ public final class RolloutService {
      *
      * @param strategy null for the default of the environment
      */
-    Started rollBack(Principal caller, String environment, long number, @Nullable String strategy, String message) {
+    RolloutRecord rollBack(
+            Principal caller, String environment, long number, @Nullable String strategy, String message) {
         Rollout rollout = requireAllowed(caller, Verb.ROLLBACK, environment, number);
         if (rollout.record().plan().onlyRestarts())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
@@ -67,45 +68,25 @@ public final class RolloutService {
         RolloutRequest how = new RolloutRequestReader(
                         new StartRolloutRequest(null, null, word, null, null, null, null, null, null, null))
                 .toRequest(message);
-        List<FileEdit> edits = rollouts.planUndo(rollout.record());
-        Optional<String> warning = describeRollbacks(caller, edits);
-        return describe(
-                begin(
-                        caller,
-                        environment,
-                        how.with(how.strategy(), rollout.record().plan().restarts()),
-                        edits),
-                warning);
-    }
-
-    Started describe(RolloutRecord record, Optional<String> ofRollbacks) {
-        return new Started(
-                record,
-                Stream.concat(ofRollbacks.stream(), rollouts.describeEffects(record).stream())
-                        .reduce((one, other) -> one + " " + other));
-    }
-
-    /** A new rollout, and the warnings for its author. */
-    record Started(RolloutRecord record, Optional<String> warning) {}
-
-    Optional<String> describeRollbacks(Principal caller, List<FileEdit> edits) {
-        return rollouts.describeRollbacks(
-                edits.stream()
-                        .filter(each -> caller.rights().allows(Verb.ROLLBACK, each.file()))
-                        .toList(),
-                caller.name());
+        return begin(
+                caller,
+                environment,
+                how.with(how.strategy(), rollout.record().plan().restarts()),
+                rollouts.planUndo(rollout.record()));
     }
 
     private RolloutRecord begin(Principal caller, String environment, RolloutRequest how, List<FileEdit> files) {
         for (FileEdit each : files)
             if (each instanceof FileEdit.RollBack) caller.require(each.file(), Verb.ROLLBACK);
             else caller.require(each.file(), Verb.EDIT, Verb.RELEASE);
-        return rollouts.start(
+        RolloutRecord started = rollouts.start(
                 environment,
                 how,
                 RolloutRequest.Source.of(files),
                 caller.name(),
                 new GrantedPermissions(caller.rights()));
+        rollouts.checkStarted(started);
+        return started;
     }
 
     /** Returns the rollouts of an environment that the caller may see, newest first. */
@@ -175,8 +156,9 @@ public final class RolloutService {
     }
 
     /** See {@link RolloutOperations#checkAdvance}. */
-    Optional<String> checkCommand(Principal caller, RolloutRecord record, RolloutControl.Kind kind) {
-        return kind == RolloutControl.Kind.PROMOTE ? rollouts.checkAdvance(record, caller.name()) : Optional.empty();
+    void checkCommand(Principal caller, RolloutRecord record, RolloutControl.Kind kind) {
+        if (kind == RolloutControl.Kind.PROMOTE)
+            rollouts.checkAdvance(record, caller.name()).ifPresent(RequestWarnings::addNote);
     }
 
     private Rollout requireAllowed(Principal caller, Verb verb, String environment, long number) {

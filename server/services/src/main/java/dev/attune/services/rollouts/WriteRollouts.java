@@ -5,6 +5,7 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -194,8 +195,7 @@ public final class WriteRollouts {
 
     /** Returns the open outcome of a write that this rollout decides. */
     public DeliveryStatus toOpen(RolloutId id, long revision) {
-        return new DeliveryStatus(
-                null, "", "", new DeliveryStatus.Open(id, millis -> awaitOutcome(id, millis)), revision);
+        return new DeliveryStatus(null, "", new DeliveryStatus.Open(id, millis -> awaitOutcome(id, millis)), revision);
     }
 
     /** Waits for the rollout of a write, and fails if it is aborted or rolled back. The result is open if the time is over first. */
@@ -213,8 +213,9 @@ public final class WriteRollouts {
         if (record.phase().isFailure()) throw toFailure(record);
         if (!record.phase().isEnd()) return toOpen(id, seen.revision());
         FleetTally reports = FleetTally.of(new Rollout(record, seen.revision(), watcher.readTargets(id, seen)));
-        return DeliveryStatus.of(reports, seen.revision())
-                .warn(Optional.of(record.reason()).filter(text -> !text.isEmpty()));
+        DeliveryStatus status = DeliveryStatus.conclude(reports, seen.revision());
+        RequestWarnings.addDeliveryNote(record.reason());
+        return status;
     }
 
     private static AttuneException toFailure(RolloutRecord record) {

@@ -17,7 +17,6 @@ import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.rules.RuleChecker;
-import java.util.Optional;
 
 /** Settings of files (public, owner, tags, schema) and of environments (approvals, freezes, retention) over HTTP. */
 public final class SettingsRoutes implements Routes {
@@ -73,14 +72,12 @@ public final class SettingsRoutes implements Routes {
         FileSettings current = settings.file(request.principal(), environment, application, file);
         FileSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body, current));
         var address = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file);
-        Optional<String> warning = settings.check(request.principal(), address, wanted, FileRequests.force(request));
+        settings.check(request.principal(), address, wanted, FileRequests.force(request));
         long revision = settings.put(request.principal(), environment, application, file, wanted);
         if (!wanted.schema().isEmpty() || !wanted.environmentKeys().isEmpty())
             rules.checkSaved(request.principal(), environment, application, rule -> rule.file()
                     .equals(file));
-        return Reply.json(200, SettingsJson.toResponse(wanted))
-                .revision(revision)
-                .warning(warning);
+        return Reply.json(200, SettingsJson.toResponse(wanted)).revision(revision);
     }
 
     private Reply getEnvironment(Request request) {

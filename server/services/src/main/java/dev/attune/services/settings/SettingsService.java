@@ -13,6 +13,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -33,7 +34,6 @@ import dev.attune.services.policies.PolicyTexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -124,10 +124,10 @@ public final class SettingsService {
         });
     }
 
-    /** Returns the warning for new settings; see {@link DependencyCheck}. */
-    Optional<String> check(Principal caller, Coordinate file, FileSettings wanted, boolean force) {
+    /** Notes the importers that new settings affect; see {@link DependencyCheck}. */
+    void check(Principal caller, Coordinate file, FileSettings wanted, boolean force) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return new DependencyCheck(reads, file, force).checkSettings(wanted);
+        new DependencyCheck(reads, file, force).checkSettings(wanted).ifPresent(RequestWarnings::addNote);
     }
 
     /** Replaces a file's settings; returns the revision. */

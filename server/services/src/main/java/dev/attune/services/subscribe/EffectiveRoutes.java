@@ -9,6 +9,7 @@ import dev.attune.api.instances.EffectiveResponse;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
@@ -79,22 +80,21 @@ public final class EffectiveRoutes implements Routes {
                                     .map(file -> toEntry(file, tuned))
                                     .toList(),
                             render ? TemplatePreviews.render(found, instance) : null);
+                    if (!render) checkProfiles(instance, found);
                     return Reply.json(200, response)
                             .revision(found.revision())
-                            .warning(render ? Optional.empty() : warnOfProfiles(instance, found))
                             .header(ApiHeader.ETAG.fieldName(), toEntityTag(response));
                 }));
     }
 
-    private static Optional<String> warnOfProfiles(InstanceSpec instance, EffectiveFiles found) {
+    private static void checkProfiles(InstanceSpec instance, EffectiveFiles found) {
         boolean skips = !instance.labels().containsKey(ProfileFiles.LABEL)
                 && found.files().stream()
                         .flatMap(file -> file.layers().stream())
                         .anyMatch(ProfileView::mayHaveProfiles);
-        return skips
-                ? Optional.of(
-                        "No Spring profile is known, so documents for profiles are not shown. Name the active ones with --profile.")
-                : Optional.empty();
+        if (skips)
+            RequestWarnings.addNote(
+                    "No Spring profile is known, so documents for profiles are not shown. Name the active ones with --profile.");
     }
 
     private void recordReads(Principal caller, InstanceSpec instance, EffectiveFiles found) {

@@ -328,11 +328,13 @@ final class ServicesTest {
         Release stored = new Release(1, ReleaseKind.NORMAL, "ada", "", 0, 0, 0, "0".repeat(64), "0".repeat(32), TEXT);
         matrix.row("PublishService.planRollback/3", Set.of(Verb.ROLLBACK), by -> files.publisher()
                 .planRollback(by, FILE, 1));
-        matrix.row("PublishService.previewRollback/5", Set.of(Verb.ROLLBACK), by -> files.publisher()
-                .previewRollback(by, FILE, 1, true, WHY));
+        matrix.row("PublishService.checkRollback/4", Set.of(Verb.ROLLBACK), ServiceMatrix.run(by -> files.publisher()
+                .checkRollback(by, FILE, 1, true)));
         PublishResult published = new PublishResult(stored, true, 1, Set.of(), List.of(), DeliveryStatus.NONE);
-        matrix.row("PublishService.findWarnings/4", Permission.KNOWN, by -> files.publisher()
-                .findWarnings(by, FILE, published, Runnable::run));
+        matrix.row("PublishService.needsContentCheck/2", Permission.KNOWN, by -> files.publisher()
+                .needsContentCheck(by, published));
+        matrix.row("PublishService.checkContent/3", Permission.KNOWN, ServiceMatrix.run(by -> files.publisher()
+                .checkContent(by, FILE, published)));
         matrix.row("FileService.reveal/4", Set.of(Verb.READ_SECRET), by -> files.reader()
                 .reveal(
                         by,

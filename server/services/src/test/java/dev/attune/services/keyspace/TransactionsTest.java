@@ -3,6 +3,8 @@ package dev.attune.services.keyspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
@@ -10,10 +12,13 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TransactionsTest {
     private static final Bytes A = Bytes.utf8("a");
@@ -55,6 +60,36 @@ class TransactionsTest {
 
         assertThat(attempts).hasValue(2);
         assertThat(transactions.<String>run(view -> read(view, B))).isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void abandonedAttempt_leavesNoWarningOrNote(boolean begun, boolean plain) {
+        Function<StoreView, Transactions.Commit<Long>> planner = view -> {
+            view.get(A);
+            int attempt = attempts.incrementAndGet();
+            RequestWarnings.add(WarningCode.OTHER, "attempt " + attempt);
+            RequestWarnings.addNote("attempt " + attempt);
+            Transactions.Commit<Long> commit = new Transactions.PlainCommit<>(
+                    attempt == 1 ? List.of(Compare.exists(A)) : List.of(),
+                    List.of(Operation.Put.of(B, B)),
+                    revision -> revision);
+            return plain ? commit : commit::runIn;
+        };
+        RequestWarnings warnings = new RequestWarnings();
+
+        warnings.collect(() -> {
+            RequestWarnings.addNote("before");
+            return begun
+                    ? transactions
+                            .begin(planner)
+                            .start(rest -> CompletableFuture.supplyAsync(() -> warnings.collect(rest)))
+                            .join()
+                    : transactions.run(view -> planner.apply(view).runIn(view));
+        });
+
+        assertThat(warnings.list()).containsExactly(WarningCode.OTHER.with("attempt 2"));
+        assertThat(warnings.listNotes()).containsExactly("before", "attempt 2");
     }
 
     @Test

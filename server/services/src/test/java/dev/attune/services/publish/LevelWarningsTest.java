@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.auth.Callers;
@@ -44,7 +45,11 @@ final class LevelWarningsTest {
 
     private List<String> put(String text) {
         PublishResult done = files.publisher().publish(ADA, FILE, Bytes.utf8(text), WriteOptions.because(""));
-        return files.publisher().findLevelWarnings(ADA, FILE, done);
+        RequestWarnings warnings = new RequestWarnings();
+        return warnings.collect(() -> {
+            files.publisher().checkContent(ADA, FILE, done);
+            return warnings.listNotes();
+        });
     }
 
     private String read() {

@@ -29,7 +29,7 @@ import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.WriteEffects;
+import dev.attune.services.pipeline.WriteChecks;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.secrets.GrantedPermissions;
@@ -106,11 +106,14 @@ final class ApplyDryRun {
     /** Works like {@link #run}, and adds what only a release would otherwise report. */
     DryRunResponse preview(List<List<DesiredFile>> changes) {
         releaseAll(changes);
-        List<CodedWarning> effects = pipeline.effects().preview(moves);
+        List<CodedWarning> effects = dryRuns.previewEffects(moves);
         return new DryRunResponse(
                 valid,
                 problems,
-                WriteEffects.join(effects).map(List::of).orElse(null),
+                WriteChecks.summarize(
+                                effects.stream().map(CodedWarning::message).toList())
+                        .map(List::of)
+                        .orElse(null),
                 ApiValues.emptyToNull(List.copyOf(conditions)),
                 ApiValues.emptyToNull(Stream.concat(effects.stream(), RequestWarnings.drain().stream())
                         .toList()));

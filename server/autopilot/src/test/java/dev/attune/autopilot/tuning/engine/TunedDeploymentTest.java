@@ -29,6 +29,7 @@ import dev.attune.workflows.apply.SourceRef;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,12 @@ class TunedDeploymentTest {
         return fixture.files
                 .publisher()
                 .publish(TuningFixture.ANA, TuningFixture.FILE, Bytes.utf8(text), WriteOptions.because(""));
+    }
+
+    private static String collectNotes(Supplier<PublishResult> write) {
+        RequestWarnings warnings = new RequestWarnings();
+        warnings.collect(write);
+        return String.join("\n", warnings.listNotes());
     }
 
     private String nextRefusal() {
@@ -243,7 +250,7 @@ class TunedDeploymentTest {
 
     @Test
     void declaredValueChanges_tuningGoesOnAndReturnsToIt() {
-        assertThat(deploy(REPOSITORY.replace("256", "300")).delivery().warning())
+        assertThat(collectNotes(() -> deploy(REPOSITORY.replace("256", "300"))))
                 .isEqualTo("Policy queue had tuned queue.size to 150, and starts again from the new value.");
         assertThat(fixture.value()).isEqualTo("300");
 
@@ -289,10 +296,10 @@ class TunedDeploymentTest {
 
     @Test
     void keyIsSet_writerIsToldHowToResumeTheTuning() {
-        PublishResult result = fixture.files
+        String notes = collectNotes(() -> fixture.files
                 .publisher()
-                .set(TuningFixture.ANA, TuningFixture.FILE, "queue.size", "200", WriteOptions.because(""));
-        assertThat(result.delivery().warning()).contains("for an hour", "attune tune unpin prod/orders queue.size");
+                .set(TuningFixture.ANA, TuningFixture.FILE, "queue.size", "200", WriteOptions.because("")));
+        assertThat(notes).contains("for an hour", "attune tune unpin prod/orders queue.size");
 
         fixture.holds.unpin(TuningFixture.ANA, "prod", "orders", "queue.size");
         fixture.steps(host, 6);

@@ -1,0 +1,106 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.http.RequestWarnings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.config.ReleaseKind;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.rules.RuleChecker;
+import java.util.List;
+import java.util.Optional;
+
+/** The checks of a write that only warn, in their order. Each adds what it finds to the {@link RequestWarnings}. Thread-safe; blocks. */
+public final class WriteChecks {
+    private static final int MESSAGES_MAX = 5;
+
+    private final Transactions transactions;
+    private final WriteEffects effects;
+    private final List<Check<Plan>> beforeCommit;
+    private final List<Check<PreparedWrite>> afterCommit;
+
+    @FunctionalInterface
+    private interface Check<T> {
+        void run(StoreView view, T write);
+    }
+
+    WriteChecks(KeyspaceClient store, RuleChecker rules, WriteEffects effects) {
+        this.transactions = new Transactions(store);
+        this.effects = effects;
+        this.beforeCommit = List.of((view, plan) -> plan.checkRules(rules), ScheduleWarnings::checkWrite);
+        // Keep mayWarnAfterCommit in line with this list.
+        this.afterCommit = List.of(
+                (view, write) -> RolloutWarnings.check(write.plan().unwrap()),
+                (view, write) -> UndoneEmergencies.check(write.plan().unwrap()),
+                (view, write) -> note(effects.list(view, write, MESSAGES_MAX)),
+                (view, write) -> checkRollback(write.plan()));
+    }
+
+    /** Checks a plan, which may also be that of a draft or a dry run. Nobody reads the warnings of tuning. */
+    void runBeforeCommit(StoreView view, Plan plan) {
+        if (plan.batch().metadata().kind() == ReleaseKind.TUNING) return;
+        for (Check<Plan> each : beforeCommit) each.run(view, plan);
+    }
+
+    /** Checks a write that is stored at this revision. These checks cannot delay or prevent an emergency release. */
+    public void runAfterCommit(PreparedWrite write, long revision) {
+        for (Check<PreparedWrite> each : afterCommit) run(each, write, ReadLevel.atLeast(revision));
+    }
+
+    /** Returns false if {@link #runAfterCommit} would find nothing, as for most whole contents. */
+    boolean mayWarnAfterCommit(PreparedWrite write) {
+        Plan plan = write.plan().unwrap();
+        return !(plan.batch().edits().get(0) instanceof FileEdit.Put)
+                || !plan.ended().isEmpty()
+                || !plan.merged().isEmpty()
+                || effects.mayHaveAny(write.plan().files().get(0));
+    }
+
+    /** Checks the plan of a rollout that is about to start. */
+    public void runBeforeStart(ReleaseGate.AdmittedPlan plan) {
+        summarize(plan.describeRollback()).ifPresent(RequestWarnings::addDeliveryNote);
+    }
+
+    /** Checks a rollout that the caller has just started. */
+    public void runAfterStart(RolloutRecord rollout) {
+        run(
+                (view, moves) -> note(effects.list(view, moves, List.of(), MESSAGES_MAX)),
+                rollout.plan().files(),
+                ReadLevel.LINEARIZABLE);
+    }
+
+    /** Notes what the author of a rollback must know. Released clients get that with the delivery of an undo, and otherwise apart from it. */
+    private static void checkRollback(ReleaseGate.AdmittedPlan plan) {
+        boolean undo = plan.unwrap().batch().clearance() == Clearance.UNDO;
+        summarize(plan.describeRollback())
+                .ifPresent(undo ? RequestWarnings::addDeliveryNote : RequestWarnings::addNote);
+    }
+
+    /** The write has succeeded, so a check must not fail its request. */
+    private <T> void run(Check<T> check, T write, ReadLevel level) {
+        try {
+            transactions.read(level, view -> {
+                check.run(view, write);
+                return write;
+            });
+        } catch (AttuneException e) {
+            note(List.of(WriteEffects.UNCHECKED));
+        }
+    }
+
+    /** Released clients expect these messages without their codes, and would show them twice if they came in both forms. */
+    private static void note(List<CodedWarning> warnings) {
+        summarize(warnings.stream().map(CodedWarning::message).toList()).ifPresent(RequestWarnings::addDeliveryNote);
+    }
+
+    /** Returns the first messages as one text. */
+    public static Optional<String> summarize(List<String> messages) {
+        return messages.stream()
+                .limit(MESSAGES_MAX)
+                .reduce((one, other) -> one + " " + other)
+                .map(text -> text + (messages.size() > MESSAGES_MAX ? " More such warnings are omitted." : ""));
+    }
+}

@@ -70,11 +70,10 @@ class TransactionsTest {
             int attempt = attempts.incrementAndGet();
             RequestWarnings.add(WarningCode.OTHER, "attempt " + attempt);
             RequestWarnings.addNote("attempt " + attempt);
-            Transactions.Commit<Long> commit = new Transactions.PlainCommit<>(
-                    attempt == 1 ? List.of(Compare.exists(A)) : List.of(),
-                    List.of(Operation.Put.of(B, B)),
-                    revision -> revision);
-            return plain ? commit : commit::runIn;
+            List<Compare> conditions = attempt == 1 ? List.of(Compare.exists(A)) : List.of();
+            List<Operation> writes = List.of(Operation.Put.of(B, B));
+            if (plain) return new Transactions.PlainCommit<>(conditions, writes, revision -> revision);
+            return same -> same.commit(conditions, writes);
         };
         RequestWarnings warnings = new RequestWarnings();
 

@@ -12,7 +12,6 @@ import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.rules.RolloutReasons;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,7 +35,7 @@ public final class RollCall {
     private static final long POLL_MILLIS_MAX = 1_000;
 
     private final LongSupplier ids;
-    private final Set<InstanceRef> responded = new HashSet<>();
+    private final Set<InstanceRef> responded = new TreeSet<>();
     // The latest call; 0 before the first.
     private long id;
     // The step whose end waits for that call; 0 for none.

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  *
  * <pre>CompanyLoad HOST:PORT TOKEN PID APPLICATIONS INSTANCES [MINUTES]</pre>
  *
- * <p>PID is that of the node. With {@code -Dattune.timers=sdk}, a timer is only a histogram, without the count, sum and maximum that the starter adds.
+ * <p>PID is that of the node.
  */
 public final class CompanyLoad {
     private static final String API = "/api/v1/envs/bench";
@@ -49,7 +49,6 @@ public final class CompanyLoad {
     private static final int STAGE_SECONDS = 120;
     private static final int PATIENCE_SECONDS = 420;
     private static final int ROUND_SECONDS = 240;
-    private static final boolean AS_STARTER = !"sdk".equals(System.getProperty("attune.timers"));
     private static final double MIB = 1 << 20;
 
     private final RestClient api;
@@ -91,7 +90,7 @@ public final class CompanyLoad {
     private void start(AttuneClient client, String application, int number) {
         Config config = client.config(InstanceSpec.of("i" + number, "bench", application));
         firstInstances.putIfAbsent(application, config);
-        SpringMeters meters = new SpringMeters(number, AS_STARTER);
+        SpringMeters meters = new SpringMeters(number);
         config.signals().source(to -> {
             int size = config.getInt(SpringMeters.POOL_KEY, 4);
             boolean broken = config.getString("edition", "").startsWith("broken");

@@ -71,10 +71,13 @@ final class TrafficReader {
         return sources.stream().anyMatch(each -> !each.route.equals(Traffic.UNMATCHED));
     }
 
-    /** Returns false if the routes of the canaries or of the baseline were dropped during their comparison. */
+    /** Returns false if the routes of the canaries were dropped, or those of their reference: the baseline, or else their history. */
     boolean knowsRoutes(HttpGuardEvaluator comparison) {
         long[] ends = comparison.endsAfter();
-        return knowsRoutes(comparison.canaries(), ends) && knowsRoutes(comparison.baseline(), ends);
+        return knowsRoutes(comparison.canaries(), ends)
+                && (comparison.baseline().isEmpty()
+                        ? knowsRoutes(comparison.canaries(), comparison.endsOfHistory())
+                        : knowsRoutes(comparison.baseline(), ends));
     }
 
     private boolean knowsRoutes(List<String> group, long[] ends) {

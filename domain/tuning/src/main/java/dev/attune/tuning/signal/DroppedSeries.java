@@ -63,17 +63,18 @@ final class DroppedSeries {
                 Loss loss = losses.get(new Key(name, reader));
                 if (loss == null || loss.lastStep < firstStep) continue;
                 if (instances.isEmpty() || instances.stream().anyMatch(each -> loss.affects(each, firstStep)))
-                    return Optional.of(
-                            "series of " + metric + " were dropped for " + application + explain(loss.cause));
+                    return Optional.of(describe(metric, loss.cause));
             }
         }
         return Optional.empty();
     }
 
-    private static String explain(SampleOutcome cause) {
+    private String describe(String metric, SampleOutcome cause) {
         return cause == SampleOutcome.MEMORY_BUDGET
-                ? ", because the leader's memory for metrics is full; raise ATTUNE_HEAP or send fewer series"
-                : ", because it sends too many; send fewer series";
+                ? "series of " + metric + " were dropped for " + application
+                        + ", because the leader's memory for metrics is full; raise ATTUNE_HEAP or send fewer series"
+                : "series of " + metric + " were dropped for " + application
+                        + ", because it sends too many; send fewer series";
     }
 
     /** Returns some of the metrics that lost series since a step, the most important first. */

@@ -36,7 +36,8 @@ abstract class Series {
     boolean needed;
 
     private final int[] gaps;
-    // The time of the last sample in each of the newest steps, by step modulo the length. Empty for a gauge, which has no rate.
+    // The time of the last sample in each of the newest steps, by step modulo the length. Empty for a gauge, which has
+    // no rate.
     private long[] stepEnds = NO_ENDS;
     private int gapCount;
     private long firstAtMillis = Long.MIN_VALUE;

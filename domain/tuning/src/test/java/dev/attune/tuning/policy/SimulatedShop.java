@@ -5,6 +5,7 @@ import dev.attune.tuning.policy.ShopSecond.Flow;
 import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.ConnectedInstances;
 import dev.attune.tuning.signal.Disturbances;
+import dev.attune.tuning.signal.Eviction;
 import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SeriesId;
 import dev.attune.tuning.signal.SignalLimits;
@@ -58,11 +59,19 @@ final class SimulatedShop {
         for (int i = 1; i <= size.rareRoutes; i++)
             usual.add(new Flow("GET /page" + i, 200, 0.05 / i, random.nextDouble(0.005, 0.3)));
         store.want(HttpMetrics.selectors(), List.of());
+        store.nameRequests(null, HttpMetrics.listShapes(null));
     }
 
     SimulatedShop withGuards(String text) {
         guards = READER.guards(text);
         return this;
+    }
+
+    /** Begins the stage with only the totals, as on a leader whose memory is full. */
+    void dropEarlierRoutes() {
+        while (now < 0) advance();
+        store.shrinkTo(0, Eviction.LAST_ROUTES, RELEASE_MILLIS);
+        store.compare(sides);
     }
 
     int seconds() {

@@ -272,7 +272,9 @@ class SignalMemoryTest {
     void logCountersThatFillTheShare_areEvicted() {
         for (int i = 0; i < 3_000; i++) sendAs("i" + i, "", List.of(new LogLine(0, "ERROR", "failed")));
         store.step(NOW);
-        assertThat(share.used()).isLessThan(LIMIT / 2);
+        AppSignals signals = store.application(new SignalScope("prod", "orders"));
+        assertThat(share.used()).isLessThan(LIMIT);
+        assertThat(share.used() - signals.ask(SignalStore::bytes)).isLessThan(LIMIT / 2);
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class SimulatedCompany {
 
         Instance(String id, long seed) {
             this.id = id;
-            this.meters = new SpringMeters(seed, true);
+            this.meters = new SpringMeters(seed);
         }
     }
 

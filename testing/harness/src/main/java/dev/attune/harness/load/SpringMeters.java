@@ -17,6 +17,9 @@ public final class SpringMeters {
     /** The key of the pool's size. */
     public static final String POOL_KEY = "spring.datasource.hikari.maximum-pool-size";
 
+    /** With {@code -Dattune.timers=sdk}, a timer is only a histogram, without the count, sum and maximum that the starter adds. */
+    private static final boolean AS_STARTER = !"sdk".equals(System.getProperty("attune.timers"));
+
     private static final int ROUTES = 60;
     private static final double BUSIEST_PER_REPORT = 100;
     private static final double BUCKET_GROWTH = Math.log(1.05);
@@ -29,7 +32,6 @@ public final class SpringMeters {
     private final Timer acquire = new Timer("hikaricp_connections_acquire_seconds", POOL);
     private final Timer usage = new Timer("hikaricp_connections_usage_seconds", POOL);
     private final double slowness;
-    private final boolean summarizesTimers;
     private double served;
 
     /** Receives the measurements of one report, on the caller's thread. It must not change the labels. */
@@ -48,9 +50,7 @@ public final class SpringMeters {
 
     private record Response(String uri, int status) {}
 
-    /** @param summarizesTimers whether each histogram comes with a count, a sum and a maximum, as from the starter */
-    public SpringMeters(long seed, boolean summarizesTimers) {
-        this.summarizesTimers = summarizesTimers;
+    public SpringMeters(long seed) {
         random = new SplittableRandom(seed);
         slowness = Math.exp(0.05 * random.nextGaussian());
     }
@@ -185,7 +185,7 @@ public final class SpringMeters {
             count += recent.length;
             recent = new double[0];
             report.histogram(name, labels, Arrays.copyOf(values, used), Arrays.copyOf(counts, used));
-            if (!summarizesTimers) return;
+            if (!AS_STARTER) return;
             report.counter(countName, labels, count);
             report.counter(sumName, labels, seconds);
             report.gauge(maxName, labels, used == 0 ? 0 : values[used - 1]);

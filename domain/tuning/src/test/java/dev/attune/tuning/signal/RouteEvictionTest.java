@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The totals of requests answer as their routes would, and what is dropped is missing instead of zero. */
-class RequestTotalsTest {
+class RouteEvictionTest {
     private static final String REQUESTS = "http_server_requests_seconds";
     private static final long START = 1_700_000_400_000L;
     private static final long STEP = 10_000;
@@ -31,7 +31,7 @@ class RequestTotalsTest {
         WITHOUT_BUCKETS
     }
 
-    RequestTotalsTest() {
+    RouteEvictionTest() {
         store.want(List.of(POOL, Selector.of("heap")), List.of());
         store.nameRequests(null, GuardMetrics.listRequestShapes(null));
     }

@@ -61,6 +61,18 @@ final class RequestTotals {
         return false;
     }
 
+    /** Returns whether the selector is one of the default guards, which read many instances and steps. */
+    boolean isOfGuards(Selector selector) {
+        for (RequestShape shape : listShapes(selector.metric()))
+            if (selector.matchers().contains(shape.counted().matchers().get(0))) return true;
+        return false;
+    }
+
+    /** Returns whether guards read the routes of an instance. During a comparison, they read only its sample. */
+    boolean isSampled(RequestSender sender) {
+        return sender.recordsRoutes() && (sender.compared || sides.isEmpty());
+    }
+
     /** Returns the shape of a sample that counts or times requests; null for any other. */
     @Nullable RequestShape findShape(Sample sample) {
         SeriesId id = sample.series();

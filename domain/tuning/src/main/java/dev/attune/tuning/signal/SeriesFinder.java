@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the series that answer a selector, and says whether they are complete. Requests are read from an instance's routes while it has
- * all of them, and otherwise from its totals. The counters of a histogram are read from the histogram. Not thread-safe.
+ * all of them, and otherwise, as always for the default guards, from its totals. The counters of a histogram are read from the histogram. Not thread-safe.
  */
 final class SeriesFinder {
     private static final int CACHED_MATCHES_MAX = 10_000;
@@ -33,8 +33,9 @@ final class SeriesFinder {
     Stream<Series> find(Selector selector, ConnectedInstances fleet, @Nullable String instance) {
         boolean byTotals = stored.requests.canAnswer(selector);
         boolean isNeeded = stored.needed.contains(selector);
+        boolean isOfGuards = stored.requests.isOfGuards(selector);
         Predicate<RequestSender> readsRoutes =
-                byTotals ? RequestSender::hasAllRoutes : each -> isNeeded || each.recordsRoutes();
+                byTotals ? each -> !isOfGuards && each.hasAllRoutes() : each -> isNeeded || each.recordsRoutes();
         Stream<Series> own = stream(stored.index, selector.metric(), instance)
                 .filter(each -> each.role != Series.Role.ROUTE || test(each.id.instance(), readsRoutes));
         if (!byTotals) return match(own, selector, fleet);
@@ -47,7 +48,7 @@ final class SeriesFinder {
     Stream<Series> findRoutes(Selector selector, ConnectedInstances fleet) {
         return match(
                 stream(stored.index, selector.metric(), null)
-                        .filter(each -> test(each.id.instance(), RequestSender::recordsRoutes)),
+                        .filter(each -> test(each.id.instance(), stored.requests::isSampled)),
                 selector,
                 fleet);
     }
@@ -94,7 +95,12 @@ final class SeriesFinder {
         cachedMatches = 0;
     }
 
-    boolean hasRoutes(String instance, long firstStep) {
+    /** Returns whether {@link #findRoutes} has all routes of the instance from a step on. */
+    boolean hasSampledRoutes(String instance, long firstStep) {
+        return test(instance, each -> stored.requests.isSampled(each) && each.hasRoutesFrom(firstStep));
+    }
+
+    private boolean hasRoutes(String instance, long firstStep) {
         return test(instance, each -> each.hasRoutesFrom(firstStep));
     }
 

@@ -331,7 +331,7 @@ public final class SignalStore {
     }
 
     boolean hasRoutes(String instance, long firstStep) {
-        return finder.hasRoutes(instance, firstStep);
+        return finder.hasSampledRoutes(instance, firstStep);
     }
 
     boolean lacksRoutes(Selector selector, String instance, long firstStep) {

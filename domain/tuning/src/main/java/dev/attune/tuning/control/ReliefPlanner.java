@@ -120,6 +120,11 @@ final class ReliefPlanner {
         if (model.measuresWork()) state.workElasticity = 0;
         // Spare capacity does no harm, but a lowered limit holds work back, so it must prove itself again.
         relief.helped &= model.isCapacity();
+        // The throughput is past its peak, which may be lower still: the earlier steps may have started during a stall
+        // or a warm-up.
+        if (model.measuresWork()
+                && model.completesLessThan(start.point())
+                && relief.comparedMillis < state.missedSinceMillis) relief.atHome = null;
         ValueResult back = relief.unproven == null ? start : relief.unproven;
         state.undoSteps(back, seen.nowMillis());
         if (isBeyond(back.value(), home)) return;

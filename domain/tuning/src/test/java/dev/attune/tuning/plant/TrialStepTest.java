@@ -85,6 +85,15 @@ class TrialStepTest {
         assertThat(changes).extracting(Change::value).containsExactly(8.0, 16.0);
     }
 
+    @Test
+    void aStepThatOnlyTheEndOfAStallHasHelped_isFoundOut() {
+        List<Change> changes = listChanges((second, size, report) ->
+                reportExecutor(report, 20 + second, size, second < 70 ? 10 : 80 / StrictMath.sqrt(size)));
+
+        assertThat(changes.subList(0, 4)).extracting(Change::value).containsExactly(8.0, 16.0, 8.0, 4.0);
+        assertThat(changes.get(4).second() - changes.get(3).second()).isGreaterThanOrEqualTo(PAUSE_SECONDS);
+    }
+
     private static void assertUndoneAndPaused(ServiceModel executor) {
         List<Change> changes = listChanges(executor);
 

@@ -5,6 +5,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ public final class Document {
     private final Function<UnaryOperator<JsonNode>, Map<String, JsonNode>> structure;
     private final Set<String> suppliedSecrets;
     private @Nullable Map<String, JsonNode> trees;
+    private @Nullable Object derived;
     private boolean repeatsKeys;
 
     private Document(String file, Format format, Bytes bytes, boolean isNew, ParseLimits limits) {
@@ -209,6 +211,14 @@ public final class Document {
         return stored(file, format, content, limits);
     }
 
+    /** Returns something that is expensive to compute from this content. Only the last result is retained, and no {@link #copy} has it. */
+    public <T> T derive(Class<T> type, Function<Document, T> compute) {
+        if (type.isInstance(derived)) return type.cast(derived);
+        T made = compute.apply(this);
+        derived = made;
+        return made;
+    }
+
     /** Returns the limits that it was read with. */
     public ParseLimits limits() {
         return limits;
@@ -291,7 +301,9 @@ public final class Document {
 
     /** Returns the values of all documents, including the profile-specific ones. */
     public List<String> values() {
-        return parts.stream().flatMap(each -> each.keys().values().stream()).toList();
+        List<String> values = new ArrayList<>(keys == null ? 0 : keys.size());
+        for (Part each : parts) values.addAll(each.keys().values());
+        return Collections.unmodifiableList(values);
     }
 
     /** Returns the content as a JSON tree, the first of {@link #trees}. Only for formats that have keys. */

@@ -56,6 +56,7 @@ public record KeyPatterns(List<String> patterns) {
 
     /** Matches each literal piece at its first occurrence. That needs no backtracking, so both lengths limit the work. */
     private static boolean matches(String pattern, String key, IntPredicate isEnd) {
+        if (pattern.indexOf('*') < 0) return key.startsWith(pattern) && isEnd.test(pattern.length());
         String[] pieces = pattern.split("\\*", -1);
         if (!key.startsWith(pieces[0])) return false;
         int at = pieces[0].length();

@@ -5,17 +5,21 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A content with the keys of all its profiles, in their order. */
 record KeyedText(Document content, Map<ScopedKey, KeyOutline.Entry> entries) {
     static KeyedText of(Document content) {
+        return content.derive(KeyedText.class, KeyedText::scan);
+    }
+
+    private static KeyedText scan(Document content) {
         Map<ScopedKey, KeyOutline.Entry> entries = new LinkedHashMap<>();
         for (KeyOutline.Entry each : KeyOutline.of(content))
             if (!Part.isCondition(each.key())) entries.put(new ScopedKey(each.profile(), each.key()), each);
@@ -38,10 +42,12 @@ record KeyedText(Document content, Map<ScopedKey, KeyOutline.Entry> entries) {
 
     /** Returns the keys whose value or type differs, and those that only one side has. */
     List<ScopedKey> listDifferences(Map<ScopedKey, KeyOutline.Entry> other) {
-        return Stream.concat(other.keySet().stream(), entries.keySet().stream())
-                .filter(key -> !isSameValue(entries.get(key), other.get(key)))
-                .distinct()
-                .toList();
+        List<ScopedKey> different = new ArrayList<>();
+        other.forEach((key, entry) -> {
+            if (!isSameValue(entries.get(key), entry)) different.add(key);
+        });
+        for (ScopedKey key : entries.keySet()) if (!other.containsKey(key)) different.add(key);
+        return different;
     }
 
     private static boolean isSameValue(KeyOutline.@Nullable Entry one, KeyOutline.@Nullable Entry other) {

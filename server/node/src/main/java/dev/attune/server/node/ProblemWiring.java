@@ -20,19 +20,22 @@ import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.transport.PeerTransport;
 import dev.attune.workflows.apply.FailingSources;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Connects the sources of problems to a node's list of them. */
 final class ProblemWiring {
     private static final long ROUND_SECONDS = 5;
+    // Shorter than the other members wait for this node's problems.
+    private static final Duration SOURCE_TIMEOUT = Duration.ofSeconds(3);
 
     private final NodeCore core;
     private final KeyspaceClient store;
     private final Clock clock;
     private final Instances instances;
     private final TokenProblems tokens;
-    private final ProblemSources shared = new ProblemSources();
-    private final ProblemSources local = new ProblemSources();
+    private final ProblemSources shared;
+    private final ProblemSources local;
     private final MissingUpgrades upgrades = new MissingUpgrades();
     private final ProblemMonitor monitor;
 
@@ -41,6 +44,8 @@ final class ProblemWiring {
         this.clock = clock;
         this.instances = instances;
         store = new KeyspaceClient(core.keyspace());
+        shared = new ProblemSources(core.threads().background(), SOURCE_TIMEOUT);
+        local = new ProblemSources(core.threads().background(), SOURCE_TIMEOUT);
         tokens = new TokenProblems(store, refused, instances::listTokenUses);
         local.add("tasks", core.threads().failures());
         local.add("tokens", tokens);

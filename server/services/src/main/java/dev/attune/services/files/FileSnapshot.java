@@ -136,9 +136,12 @@ public record FileSnapshot(
 
     /** Parses a release of this file. One that only the rules of an earlier version allowed has no keys. */
     public Document parse(StoredRelease stored) {
-        return stored.tryParsing(file.file(), NodeLimits.parsing())
-                .orElseGet(() -> Document.stored(
-                        file.file(), Format.BINARY, stored.release().text(), NodeLimits.parsing()));
+        Format format = stored.formatOf(file.file());
+        Bytes content = stored.release().text();
+        return view.computeOnce(
+                List.of(file.file(), format, content),
+                Document.class,
+                () -> Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing()));
     }
 
     /** Returns the keys in which two releases of this file differ. */

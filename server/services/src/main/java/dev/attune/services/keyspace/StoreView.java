@@ -8,10 +8,13 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.concurrent.Futures;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreView {
     private static final int EMPTY_RANGES_MAX = 32;
+    private static final int COMPUTED_MAX = 4;
 
     private final KeyspaceClient store;
     private final ReadLevel firstLevel;
@@ -33,6 +37,7 @@ public final class StoreView {
     private final Set<String> seenApplications;
     // Several checks of a write look for the same settings and policies, of which there are usually none.
     private final Set<KeyRange> emptyRanges = new HashSet<>();
+    private final Map<Object, SoftReference<Object>> computed = new LinkedHashMap<>();
     private long revision;
     private boolean mayWait = true;
     private @Nullable Supplier<CompletableFuture<Boolean>> assumption;
@@ -113,6 +118,17 @@ public final class StoreView {
             if (e.code() == ErrorCode.COMPACTED) throw new OutdatedException();
             throw e;
         }
+    }
+
+    /** Computes a large value once for this attempt. Only the last few values are retained, and only while memory allows. */
+    public <T> T computeOnce(Object key, Class<T> type, Supplier<T> compute) {
+        SoftReference<Object> retained = computed.remove(key);
+        Object known = retained == null ? null : retained.get();
+        T value = known == null ? compute.get() : type.cast(known);
+        if (computed.size() >= COMPUTED_MAX)
+            computed.remove(computed.keySet().iterator().next());
+        computed.put(key, new SoftReference<>(value));
+        return value;
     }
 
     /** Returns the revision of this view; 0 before its first read. */

@@ -6,8 +6,8 @@ import java.util.List;
 @FunctionalInterface
 public interface ProblemSource {
     /**
-     * Called every few seconds on each node, by one thread at a time. It may block briefly, but must not need a majority: read with {@code
-     * ReadLevel.STALE}. A failure is listed as the problem {@code not-checked}.
+     * Called every few seconds on each node, by one thread at a time. It may block, but must not need a majority: read with {@code
+     * ReadLevel.STALE}. A failure, or a call that takes seconds, is listed as {@code not-checked}.
      */
     List<OpenProblem> find(long nowMillis);
 }

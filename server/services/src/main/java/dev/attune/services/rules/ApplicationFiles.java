@@ -21,6 +21,7 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.policies.PolicyTexts;
+import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +39,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files, settings and policies of an application, before or after a write. Of a parsed file, it retains only the keys. Not thread-safe. */
+/** The files, settings and policies of an application, before or after a write. A parsed file is retained only while memory allows. Not thread-safe. */
 final class ApplicationFiles {
     private static final int KEY_BYTES = 100;
 
@@ -51,6 +52,7 @@ final class ApplicationFiles {
     private final Map<String, Set<Coordinate>> listings = new HashMap<>();
     private final Map<Coordinate, Outline> outlines = new HashMap<>();
     private final Map<Coordinate, List<FileName>> imports = new HashMap<>();
+    private final Map<Coordinate, SoftReference<Document>> parsed = new HashMap<>();
     private final DerivedMemoryLimit memory = NodeLimits.parsing().limit("Matching the rules with the keys", 16);
 
     /** The keys of all profiles, and the imports. */
@@ -199,9 +201,14 @@ final class ApplicationFiles {
     Document read(Coordinate file) {
         NextFile written = next.get(file);
         if (written != null) return written.content().orElseThrow().get();
+        Document content =
+                Optional.ofNullable(parsed.get(file)).map(SoftReference::get).orElse(null);
+        if (content != null) return content;
         StoredRelease stored = graph.readRelease(file, findRelease(file)).orElseThrow(() -> FilePlanner.notFound(file));
-        return Document.storedOrBinary(
+        content = Document.storedOrBinary(
                 file.file(), stored.formatOf(file.file()), stored.release().text(), NodeLimits.parsing());
+        parsed.put(file, new SoftReference<>(content));
+        return content;
     }
 
     Outline outline(Coordinate file) {

@@ -14,7 +14,6 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.Schemas;
 import dev.attune.services.files.CatalogEntry;
-import dev.attune.services.files.CatalogReader;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.UnknownName;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -30,7 +29,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -50,15 +48,26 @@ public final class RuleChecker {
     }
 
     /** Returns the rules of an application, except its channels and grants. Returns none unless the caller may read all its files. */
-    public List<Rule> list(StoreView view, FilePermissions caller, String environment, String application) {
+    public List<Rule> list(
+            StoreView view, FilePermissions caller, ForeignKeySearch search, String environment, String application) {
         if (!caller.allowsAll(Verb.READ, environment, application)) return List.of();
         EnvironmentSettings settings = readSettings(view, environment);
         Coverage whole = coverName(caller, environment, application);
         List<Rule> rules = new ArrayList<>();
-        for (Rule each : match(new ApplicationFiles(view, environment, application, Map.of()))
-                .list(settings, audit.millis())) {
+        List<Rule> own = match(new ApplicationFiles(view, environment, application, Map.of()))
+                .list(settings, audit.millis());
+        Map<String, Map<String, String>> elsewhere = new HashMap<>();
+        own.stream()
+                .filter(each -> !whole.isEmpty() && isUnmatchedKey(each))
+                .collect(Collectors.groupingBy(Rule::file, Collectors.mapping(Rule::name, Collectors.toList())))
+                .forEach(
+                        (file, patterns) -> elsewhere.put(file, search.find(environment, application, file, patterns)));
+        for (Rule each : own) {
+            String other = isUnmatchedKey(each)
+                    ? elsewhere.getOrDefault(each.file(), Map.of()).get(each.name())
+                    : null;
             Coverage coverage =
-                    whole.isEmpty() ? whole : findElsewhere(view, caller, each).orElse(each.coverage());
+                    whole.isEmpty() ? whole : other == null ? each.coverage() : Coverage.of("keys in " + other);
             rules.add(new Rule(each.kind(), environment, application, each.file(), each.name(), coverage));
         }
         Integer approvals = settings.applicationApprovals().get(application);
@@ -88,25 +97,20 @@ public final class RuleChecker {
         return deleted ? new Coverage(Coverage.State.DELETED, found.text()) : found;
     }
 
-    /** An environment key also keeps out a key that only the source of a promotion has. */
-    private Optional<Coverage> findElsewhere(StoreView view, FilePermissions caller, Rule rule) {
-        if (rule.kind() != Rule.Kind.ENVIRONMENT_KEY || rule.coverage().state() != Coverage.State.NOTHING)
-            return Optional.empty();
-        Predicate<String> matcher = ApplicationRules.matchEnvironmentKey(rule.name());
-        for (String other : new CatalogReader(store).listNames("", view.level()).names()) {
-            if (!caller.allows(Verb.READ, other, rule.application(), rule.file())) continue;
-            ApplicationFiles files = new ApplicationFiles(view, other, rule.application(), Map.of());
-            for (Coordinate file : files.listOverlays(rule.file()))
-                if (files.outline(file).keys().stream().anyMatch(matcher))
-                    return Optional.of(Coverage.of("keys in " + other));
-        }
-        return Optional.empty();
+    private static boolean isUnmatchedKey(Rule rule) {
+        return rule.kind() == Rule.Kind.ENVIRONMENT_KEY && rule.coverage().state() == Coverage.State.NOTHING;
     }
 
     /** Warns of the rules that the caller has just saved, if they cover nothing. */
     public void checkSaved(Principal caller, String environment, String application, Predicate<Rule> saved) {
         runCheck(environment, application, () -> new Transactions(store)
-                .run(view -> list(view, caller.rights(), environment, application)).stream()
+                        .run(view -> list(
+                                view,
+                                caller.rights(),
+                                new ForeignKeySearch(view, caller.rights()),
+                                environment,
+                                application))
+                        .stream()
                         .filter(each -> each.coverage().isEmpty() && saved.test(each))
                         .forEach(Rule::warn));
     }

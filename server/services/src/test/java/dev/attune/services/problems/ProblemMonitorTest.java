@@ -10,9 +10,12 @@ import dev.attune.services.auth.ServiceMatrix;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -81,6 +84,27 @@ final class ProblemMonitorTest {
             throw new IllegalStateException();
         });
         assertThat(run(130, "n2")).contains("not-checked\"} 1", "member-silent\"} 1");
+    }
+
+    @Test
+    void slowSource_keepsItsLastResult_andDelaysNoLaterRound() {
+        Deque<Runnable> started = new ArrayDeque<>();
+        ProblemSources slow = new ProblemSources(started::add, Duration.ofMillis(1));
+        slow.add(
+                "rules",
+                now -> List.of(new OpenProblem(ProblemScope.CLUSTER, Finding.advice("gap", "r", "at " + now, ""))));
+
+        assertThat(slow.find(1)).singleElement().satisfies(each -> {
+            assertThat(each.finding().code()).isEqualTo("not-checked");
+            assertThat(each.finding().severity()).isEqualTo(Finding.Severity.ADVICE);
+        });
+        assertThat(slow.find(2)).hasSize(1);
+        assertThat(started).hasSize(1);
+
+        started.remove().run();
+        assertThat(slow.find(3))
+                .extracting(each -> each.finding().what())
+                .containsExactly("at 1", "The check of rules is still running.");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.attune.services.notify.delivery.NotificationKeys;
 import dev.attune.services.policies.OverrideKind;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.rules.Coverage;
+import dev.attune.services.rules.ForeignKeySearch;
 import dev.attune.services.rules.Rule;
 import dev.attune.services.rules.RuleChecker;
 import java.time.Instant;
@@ -25,7 +26,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Reads the rules that a caller may see. It adds those of environments, channels and grants to what the {@link RuleChecker} lists. Blocks. */
-record RuleFinder(StoreView view, RuleChecker checker, FilePermissions caller, long nowMillis) {
+record RuleFinder(
+        StoreView view, RuleChecker checker, FilePermissions caller, long nowMillis, ForeignKeySearch search) {
+    RuleFinder(StoreView view, RuleChecker checker, FilePermissions caller, long nowMillis) {
+        this(view, checker, caller, nowMillis, new ForeignKeySearch(view, caller));
+    }
+
     /** Returns the environments that exist, or that have settings, overrides or channels. */
     Set<String> listEnvironments() {
         Set<String> names = new TreeSet<>(
@@ -61,7 +67,7 @@ record RuleFinder(StoreView view, RuleChecker checker, FilePermissions caller, l
         List<Rule> rules = new ArrayList<>(
                 application.isEmpty()
                         ? listOfEnvironment(environment, whole)
-                        : checker.list(view, caller, environment, application));
+                        : checker.list(view, caller, search, environment, application));
         for (Channel each : listChannels(environment))
             if (application.isEmpty()
                     ? each.applications().isEmpty()

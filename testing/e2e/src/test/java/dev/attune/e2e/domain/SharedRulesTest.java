@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule and a value are in different files of a Spring repository, and only the import of the shared application joins them. */
@@ -39,6 +40,29 @@ final class SharedRulesTest extends SharedNodeFixture {
         assertThat(apply(file, start + "db.max-size: 6"))
                 .contains("only from compatibility level 6")
                 .doesNotContain("careful applies");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    spring: {Data_Source: {url: x}} | 1
+                    {"spring.d\\u0061tasource.url": x} | 1
+                    {spring: datasource} | 0
+                    {other: 1} | 0
+                    {secret}other: 1 | 2
+                    """)
+    void environmentKey_alsoCoversTheKeyOfAnotherEnvironment(String content, int covered) {
+        String application = "/of-" + live;
+        put(live + application + "/a.yaml", "x: 1");
+        put("source" + application + "/a.yaml", content);
+        ok("file settings " + live + application + "/a.yaml --environment-key spring.datasource --environment-key y");
+
+        assertThat(ok("application rules " + live + application)
+                        .lines()
+                        .filter(each -> each.contains("keys in source")))
+                .hasSize(covered);
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicatedLog extends AutoCloseable {
     /**
      * Appends {@code command} and completes with what {@link StateMachine#apply} returned for it on this member. By
-     * then it is fsynced on a majority (G5) and applied here. Takes ownership of the array, which must not be empty.
+     * then it is fsynced on a majority (G5) and applied here. The array must not be empty. The log retains it, and neither side may modify it.
      *
      * <p>Only the leader accepts proposals; other members fail with NOT_LEADER. A full queue fails with OVERLOADED.
      * While this member's disk is almost full every command fails with NO_SPACE; reads and elections continue.

@@ -40,7 +40,7 @@ public final class CommandCheck {
         check(operation, operationsMax, 1);
         if (operation instanceof Operation.Txn txn && !readsOnly(txn)) {
             writesOf(txn.then());
-            writesOf(txn.otherwise());
+            if (!txn.otherwise().isEmpty()) writesOf(txn.otherwise());
         }
     }
 

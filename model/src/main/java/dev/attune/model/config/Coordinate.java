@@ -21,6 +21,6 @@ public record Coordinate(String environment, String application, String cluster,
     /** Returns {@code environment/application/cluster/file}. */
     @Override
     public String toString() {
-        return environment + "/" + application + "/" + cluster + "/" + file;
+        return String.join("/", environment, application, cluster, file);
     }
 }

@@ -29,7 +29,7 @@ public record KeyRange(Bytes start, Bytes end) {
     /** Returns the range of the keys that start with {@code prefix}. An empty prefix matches all keys. */
     public static KeyRange prefix(Bytes prefix) {
         if (prefix.isEmpty()) return all();
-        byte[] end = prefix.toArray();
+        byte[] end = prefix.unsafeArray();
         for (int i = end.length - 1; i >= 0; i--) {
             if (end[i] != (byte) 0xff) {
                 byte[] cut = java.util.Arrays.copyOf(end, i + 1);

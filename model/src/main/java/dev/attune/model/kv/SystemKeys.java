@@ -16,6 +16,21 @@ public final class SystemKeys {
         return Bytes.utf8("\0" + path);
     }
 
+    /** Returns the system key of the concatenated parts. A write builds dozens of keys, so this allocates only the result. */
+    public static Bytes join(String... parts) {
+        int size = 1;
+        for (String part : parts) size += part.length();
+        byte[] key = new byte[size];
+        int at = 1;
+        for (String part : parts)
+            for (int i = 0; i < part.length(); i++) {
+                char c = part.charAt(i);
+                if (c >= 0x80) return of(String.join("", parts));
+                key[at++] = (byte) c;
+            }
+        return Bytes.wrap(key);
+    }
+
     /** Returns whether a key belongs to Attune's own records. */
     public static boolean isSystem(Bytes key) {
         return !key.isEmpty() && key.at(0) == 0;

@@ -47,7 +47,7 @@ public final class TextFile {
     public static String shown(Bytes bytes) {
         try {
             TextFile file = of(bytes);
-            return file.charset.equals(StandardCharsets.UTF_8) ? bytes.toUtf8() : file.text;
+            return file.marked && file.charset.equals(StandardCharsets.UTF_8) ? bytes.toUtf8() : file.text;
         } catch (UnreadableTextException e) {
             return bytes.toUtf8();
         }

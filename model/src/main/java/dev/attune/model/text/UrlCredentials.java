@@ -21,8 +21,8 @@ public final class UrlCredentials {
 
     /** Returns {@code text} with {@code ***} for tokens, private keys, and the user info and the secret query parameters of each URL. An SSH user name stays. */
     public static String hide(String text) {
-        String withoutKeys = PRIVATE_KEY.matcher(text).replaceAll("***");
-        return hideInUrls(TOKEN.matcher(withoutKeys).replaceAll("attune_***"));
+        String rest = text.contains("-----BEGIN ") ? PRIVATE_KEY.matcher(text).replaceAll("***") : text;
+        return hideInUrls(rest.contains("attune_") ? TOKEN.matcher(rest).replaceAll("attune_***") : rest);
     }
 
     private static String hideInUrls(String text) {

@@ -1,6 +1,7 @@
 package dev.attune.model.wire;
 
 import dev.attune.model.Bytes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -87,6 +88,11 @@ public final class Encoder {
 
     public byte[] toArray() {
         return Arrays.copyOf(buffer, size);
+    }
+
+    /** Returns what was written so far, without copying it. */
+    public ByteBuffer toBuffer() {
+        return ByteBuffer.wrap(buffer, 0, size);
     }
 
     public Bytes toBytes() {

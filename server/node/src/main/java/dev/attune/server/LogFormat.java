@@ -32,6 +32,8 @@ final class LogFormat extends Formatter {
 
     private static final Logger OURS = Logger.getLogger("dev.attune");
 
+    private static final int LINE_LENGTH = 220;
+
     private final boolean json;
 
     LogFormat(boolean json) {
@@ -56,17 +58,18 @@ final class LogFormat extends Formatter {
     @Override
     public String format(LogRecord record) {
         String time = Instant.ofEpochMilli(record.getMillis()).toString();
-        StringBuilder lines = new StringBuilder();
-        for (String each : listMessages(record)) {
+        List<String> messages = listMessages(record);
+        StringBuilder lines = new StringBuilder(LINE_LENGTH * messages.size());
+        for (String each : messages) {
             String message = UrlCredentials.hide(each);
-            lines.append(json ? json(record, time, message) : text(record, time, message));
+            if (json) lines.append(json(record, time, message));
+            else appendText(lines, record, time, message);
         }
         return lines.toString();
     }
 
-    private static String text(LogRecord record, String time, String message) {
-        StringBuilder line = new StringBuilder(160)
-                .append("time=")
+    private static void appendText(StringBuilder line, LogRecord record, String time, String message) {
+        line.append("time=")
                 .append(time)
                 .append(" level=")
                 .append(level(record.getLevel()))
@@ -79,7 +82,7 @@ final class LogFormat extends Formatter {
             escape(line, trace(record.getThrown()));
             line.append('"');
         }
-        return line.append('\n').toString();
+        line.append('\n');
     }
 
     private static String json(LogRecord record, String time, String message) {

@@ -188,16 +188,18 @@ final class CellRunner {
         }
     }
 
-    /** Also reports what a write costs all nodes of Attune together, as far as its version has the metrics. */
+    /** Also reports what a write costs all nodes together: their CPU time, and for Attune the metrics that its version has. */
     private void measureCalls(Cell cell, ClosedLoopLoad.Call call)
             throws IOException, InterruptedException, ExecutionException {
         String before = readMetrics();
+        double cpuBefore = cluster.readCpuSeconds();
         long begun = System.nanoTime();
         List<Double> millis = ClosedLoopLoad.time(cell.count(), seconds, call);
         add(cell, "(/s)", millis.size() * 1e9 / (System.nanoTime() - begun));
         add(cell, "(p99 ms)", RoundStatistics.percentile(millis, 99));
         add(cell, "(slowest ms)", Collections.max(millis));
         String after = readMetrics();
+        add(cell, "(server CPU µs per write)", (cluster.readCpuSeconds() - cpuBefore) * 1e6 / millis.size());
         for (Map.Entry<String, String> each : COST_METRICS)
             findIncrease(before, after, each.getValue())
                     .ifPresent(sum -> add(cell, "(" + each.getKey() + " per write)", sum / millis.size()));

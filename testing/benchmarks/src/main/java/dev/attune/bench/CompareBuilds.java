@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
             "Compares this checkout's distribution with an earlier build, in about five minutes: publishing,"
                     + " attune apply, and reads through the Apollo, Nacos and etcd APIs.",
             "The last column is this build divided by the earlier one, with the range of the rounds."
+                    + " Compare writes by their CPU time, which varies less than their rate."
                     + " Exits with code 1 if a measurement failed."
         })
 public final class CompareBuilds implements Callable<Integer> {

@@ -150,11 +150,16 @@ final class ContenderCluster implements AutoCloseable {
 
     /** Waits, and returns how many cores the nodes together used meanwhile. */
     double measureCores(long millis) throws IOException, InterruptedException {
-        double seconds = 0;
-        for (ProcessStats each : nodes()) seconds -= each.processorSeconds();
+        double before = readCpuSeconds();
         Thread.sleep(millis);
+        return (readCpuSeconds() - before) * 1_000 / millis;
+    }
+
+    /** Returns the CPU time of all nodes since their start. */
+    double readCpuSeconds() throws IOException {
+        double seconds = 0;
         for (ProcessStats each : nodes()) seconds += each.processorSeconds();
-        return seconds * 1_000 / millis;
+        return seconds;
     }
 
     private void awaitPort(int port, long begun) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,8 @@ public record AuditRecord(
     private static final int FOLDER_BYTES = SystemKeys.of(FOLDER).size();
     private static final int TIME_DIGITS = 15;
     // The last field. No string can contain this, because JSON escapes its quotes.
-    private static final String WRITE_FIELD = ",\"write\":";
+    private static final byte[] WRITE_FIELD = ",\"write\":".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] NOT_AWAITED = "\"awaited\":false".getBytes(StandardCharsets.UTF_8);
 
     public AuditRecord(String id, long timeMillis, String who, String action, String target, String detail) {
         this(id, timeMillis, who, action, target, detail, null);
@@ -63,7 +65,7 @@ public record AuditRecord(
 
     /** Returns the store key of the record with this id. */
     public static Bytes key(String id) {
-        return SystemKeys.of(FOLDER + id);
+        return SystemKeys.join(FOLDER, id);
     }
 
     /** Returns the id in a store key. */
@@ -78,10 +80,26 @@ public record AuditRecord(
 
     /** Works like {@link #withWrite} on an encoded record, without decoding it. */
     public static Bytes setWrite(Bytes encoded, WriteRecord write) {
-        String json = encoded.toUtf8();
-        int present = json.indexOf(WRITE_FIELD);
-        return Bytes.utf8(json.substring(0, present < 0 ? json.length() - 1 : present) + WRITE_FIELD
-                + Records.write(write).toUtf8() + "}");
+        int present = find(encoded, WRITE_FIELD);
+        int head = present < 0 ? encoded.size() - 1 : present;
+        byte[] field = Records.write(write).unsafeArray();
+        byte[] json = Arrays.copyOf(encoded.unsafeArray(), head + WRITE_FIELD.length + field.length + 1);
+        System.arraycopy(WRITE_FIELD, 0, json, head, WRITE_FIELD.length);
+        System.arraycopy(field, 0, json, head + WRITE_FIELD.length, field.length);
+        json[json.length - 1] = '}';
+        return Bytes.wrap(json);
+    }
+
+    /** Returns whether an encoded record has a write whose outcome no instance decides, without decoding it. */
+    public static boolean hasUncheckedWrite(Bytes encoded) {
+        return find(encoded, NOT_AWAITED) >= 0;
+    }
+
+    private static int find(Bytes json, byte[] part) {
+        byte[] all = json.unsafeArray();
+        for (int at = 0; at + part.length <= all.length; at++)
+            if (all[at] == part[0] && Arrays.equals(all, at, at + part.length, part, 0, part.length)) return at;
+        return -1;
     }
 
     public Bytes encode() {

@@ -25,8 +25,8 @@ public final class NamedSecrets {
 
     /** Returns whether a content may name a secret. A result of false is certain. */
     public static boolean mayOccurIn(Bytes content) {
-        String text = TextFile.shown(content);
-        return text.contains(MARK) && BARE_MARK.matcher(text).find();
+        return SecretSyntax.mayHaveMark(content)
+                && BARE_MARK.matcher(TextFile.shown(content)).find();
     }
 
     /** Returns the keys of a content that have a mark and no value. */

@@ -44,12 +44,22 @@ public final class SecretSyntax {
 
     /** Returns whether a content may have an encrypted value, without decoding it. A result of false is certain. */
     public static boolean mayHaveEncrypted(Bytes content) {
+        return mayContain(content, ENCRYPTED_START);
+    }
+
+    /** Returns whether a content may have a mark, without decoding it. A result of false is certain. */
+    public static boolean mayHaveMark(Bytes content) {
+        return mayContain(content, MARK);
+    }
+
+    /** The first character of the word must not occur in it again. */
+    private static boolean mayContain(Bytes content, String word) {
         int matched = 0;
         for (byte each : content.unsafeArray()) {
             // UTF-16 and UTF-32 pad these characters with zero bytes.
             if (each == 0) continue;
-            if (each != ENCRYPTED_START.charAt(matched)) matched = 0;
-            if (each == ENCRYPTED_START.charAt(matched) && ++matched == ENCRYPTED_START.length()) return true;
+            if (each != word.charAt(matched)) matched = 0;
+            if (each == word.charAt(matched) && ++matched == word.length()) return true;
         }
         return false;
     }

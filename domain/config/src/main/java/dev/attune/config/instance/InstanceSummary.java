@@ -29,7 +29,7 @@ public record InstanceSummary(int instances, int run, @Nullable Boolean voting) 
     }
 
     public static Bytes key(InstanceScope scope, String node) {
-        return SystemKeys.of("instance-summary/" + scope.toPrefix() + node);
+        return SystemKeys.join("instance-summary/", scope.toPrefix(), node);
     }
 
     public static KeyRange range(InstanceScope scope) {

@@ -13,6 +13,8 @@ public final class Digits {
     public static String padded(long number, int length) {
         if (number < 0) throw new IllegalArgumentException("number: " + number + " (expected: >= 0)");
         String digits = Long.toString(number);
-        return digits.length() >= length ? digits : "0".repeat(length - digits.length()) + digits;
+        return digits.length() >= length
+                ? digits
+                : "0".repeat(length - digits.length()).concat(digits);
     }
 }

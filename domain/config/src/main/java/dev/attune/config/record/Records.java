@@ -64,12 +64,11 @@ public final class Records {
      */
     public static <T> T read(Bytes stored, Class<T> type) {
         try {
-            return MAPPER.readValue(
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(stored.unsafeArray()))
-                            .toString(),
-                    type);
+            String json = stored.toUtf8();
+            // Invalid UTF-8 becomes the replacement character, which valid input may also have.
+            if (json.indexOf('\ufffd') >= 0)
+                StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(stored.unsafeArray()));
+            return MAPPER.readValue(json, type);
         } catch (IOException e) {
             throw new MalformedException("record: not a " + type.getSimpleName(), e);
         }

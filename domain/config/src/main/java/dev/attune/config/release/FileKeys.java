@@ -27,8 +27,15 @@ public final class FileKeys {
 
     /** The key of a file's pointer. */
     public static Bytes pointer(Coordinate file) {
-        return SystemKeys.of(ROOT + file.environment() + "/" + file.application() + ACTIVE + file.cluster() + "/"
-                + Names.toSegment(file.file()));
+        return SystemKeys.join(
+                ROOT,
+                file.environment(),
+                "/",
+                file.application(),
+                ACTIVE,
+                file.cluster(),
+                "/",
+                Names.toSegment(file.file()));
     }
 
     /** Returns the first key after a file's pointer. */
@@ -38,7 +45,17 @@ public final class FileKeys {
 
     /** The key of one release of a file. */
     public static Bytes release(Coordinate file, long number) {
-        return SystemKeys.of(releasePath(file) + Digits.padded(number, 19));
+        return SystemKeys.join(
+                ROOT,
+                file.environment(),
+                "/",
+                file.application(),
+                RELEASE,
+                file.cluster(),
+                "/",
+                Names.toSegment(file.file()),
+                "/",
+                Digits.padded(number, 19));
     }
 
     /** The releases of a file with {@code from <= number < to}. */
@@ -90,11 +107,6 @@ public final class FileKeys {
 
     private static String application(String environment, String application) {
         return ROOT + Names.require("environment", environment) + "/" + Names.require("application", application);
-    }
-
-    private static String releasePath(Coordinate file) {
-        return ROOT + file.environment() + "/" + file.application() + RELEASE + file.cluster() + "/"
-                + Names.toSegment(file.file()) + "/";
     }
 
     private static KeyRange prefix(String path) {

@@ -179,14 +179,14 @@ public record EnvironmentSettings(
 
     /** Returns the active freeze window, if any. */
     public Optional<Freeze> freeze(long nowMillis) {
-        return freezes.stream()
-                .filter(each -> nowMillis >= each.fromMillis && nowMillis < each.toMillis)
-                .findFirst();
+        for (Freeze each : freezes)
+            if (nowMillis >= each.fromMillis && nowMillis < each.toMillis) return Optional.of(each);
+        return Optional.empty();
     }
 
     /** Returns the store key of an environment's settings. */
     public static Bytes key(String environment) {
-        return SystemKeys.of(FOLDER + Names.require("environment", environment));
+        return SystemKeys.join(FOLDER, Names.require("environment", environment));
     }
 
     /** Returns the key range of the settings of all environments. */

@@ -117,12 +117,12 @@ public record FileSettings(
 
     /** Returns the store key of a file's settings. */
     public static Bytes key(String environment, String application, String file) {
-        return SystemKeys.of(folder(environment, application) + Names.toSegment(Names.requireFile("file", file)));
+        return toKey(environment, application, Names.toSegment(Names.requireFile("file", file)));
     }
 
     /** Returns the key range of an application's file settings. */
     public static KeyRange all(String environment, String application) {
-        return KeyRange.prefix(SystemKeys.of(folder(environment, application)));
+        return KeyRange.prefix(toKey(environment, application, ""));
     }
 
     /** Returns the key range of an environment's file settings. */
@@ -143,9 +143,14 @@ public record FileSettings(
         return new Coordinate(names[0], names[1], Coordinate.DEFAULT_CLUSTER, Names.fromSegment(names[2]));
     }
 
-    private static String folder(String environment, String application) {
-        return FOLDER + Names.require("environment", environment) + "/" + Names.require("application", application)
-                + "/";
+    private static Bytes toKey(String environment, String application, String segment) {
+        return SystemKeys.join(
+                FOLDER,
+                Names.require("environment", environment),
+                "/",
+                Names.require("application", application),
+                "/",
+                segment);
     }
 
     public Bytes encode() {

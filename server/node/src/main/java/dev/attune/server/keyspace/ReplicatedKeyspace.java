@@ -414,8 +414,7 @@ public final class ReplicatedKeyspace implements Keyspace {
             if (status == null || status.isLeader()) {
                 room.check(asked);
                 heap.check(asked);
-                // The engine retains the array, so a retry needs its own copy.
-                return log.propose(command.clone());
+                return log.propose(command);
             }
             Optional<MemberId> leader = status.leader();
             if (leader.isEmpty()) throw new AttuneException(ErrorCode.UNAVAILABLE, "No leader is known.");

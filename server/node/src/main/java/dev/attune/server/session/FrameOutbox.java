@@ -134,7 +134,7 @@ final class FrameOutbox {
             items.add(item);
             FrameBatch.append(message, item.head, item.body);
         }
-        return socket.writeBinaryMessage(BufferInternal.buffer(Unpooled.wrappedBuffer(message.toArray())));
+        return socket.writeBinaryMessage(BufferInternal.buffer(Unpooled.wrappedBuffer(message.toBuffer())));
     }
 
     /** Writes a large frame without copying its body, which other sessions may share. */

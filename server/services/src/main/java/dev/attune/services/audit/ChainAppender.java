@@ -44,15 +44,18 @@ final class ChainAppender {
             if (each == null) return false;
             stored.add(each);
         }
-        List<AuditRecord> records =
-                stored.stream().map(each -> AuditRecord.decode(each.value())).toList();
-        List<Operation> writes = new ArrayList<>(usesPages() ? addToPages(stored) : copyToLinks(stored, records));
+
+        List<Operation> writes = new ArrayList<>(usesPages() ? addToPages(stored) : copyToLinks(stored));
         writes.add(Operation.Put.of(AuditLink.Head.key(), head.encode()));
         Compare same = Compare.modRevisionIs(AuditLink.Head.key(), headRevision);
         KeyspaceClient.Done done = store.run(new Operation.Txn(List.of(same), writes, List.of()));
         if (!done.succeeded()) return false;
         headRevision = done.revision();
-        WriteLog.logUnchecked(records);
+        WriteLog.logUnchecked(stored.stream()
+                .map(KeyValue::value)
+                .filter(AuditRecord::hasUncheckedWrite)
+                .map(AuditRecord::decode)
+                .toList());
         return true;
     }
 
@@ -83,13 +86,13 @@ final class ChainAppender {
                 .orElseGet(() -> new ChainPage(head.number() + 1, head.hash(), List.of()));
     }
 
-    private List<Operation> copyToLinks(List<KeyValue> stored, List<AuditRecord> records) {
+    private List<Operation> copyToLinks(List<KeyValue> stored) {
         List<Operation> writes = new ArrayList<>();
-        for (int i = 0; i < stored.size(); i++) {
+        for (KeyValue each : stored) {
             AuditLink link = AuditLink.after(
-                    head.hash(), head.number() + 1, stored.get(i).createRevision(), records.get(i));
+                    head.hash(), head.number() + 1, each.createRevision(), AuditRecord.decode(each.value()));
             writes.add(Operation.Put.of(link.key(), link.encode()));
-            writes.add(Operation.Delete.of(stored.get(i).key()));
+            writes.add(Operation.Delete.of(each.key()));
             head = new AuditLink.Head(link.number(), link.hash());
         }
         return writes;

@@ -36,7 +36,8 @@ public final class WriteLog {
     }
 
     private static String toLine(String outcome, String author, String files, String reason) {
-        return "event=write-" + outcome + " author=" + author + " files=" + files + " reason=\"" + reason + '"';
+        return String.join(
+                "", "event=write-", outcome, " author=", author, " files=", files, " reason=\"", reason, "\"");
     }
 
     /** Logs the writes that asked no instance. This happens when their records are appended to the chain, so that no writer waits for the log. */
@@ -44,13 +45,15 @@ public final class WriteLog {
         List<String> lines = new ArrayList<>();
         for (AuditRecord record : records) {
             WriteRecord write = record.write();
-            if (write == null || write.awaited()) continue;
+            if (write == null) continue;
             List<WriteRecord.Edit> files = write.files();
             // Policies log their own steps.
             if (files != null && files.stream().allMatch(each -> each.action() == WriteRecord.Action.TUNING)) continue;
             String names = files == null
                     ? write.environment() + "/..."
-                    : nameFiles(files.stream().map(WriteRecord.Edit::file));
+                    : files.size() == 1
+                            ? files.get(0).file().toString()
+                            : nameFiles(files.stream().map(WriteRecord.Edit::file));
             lines.add(toLine("unchecked", record.who(), names, "no instance was asked"));
         }
         if (!lines.isEmpty()) LOG.log(System.Logger.Level.INFO, "{0}", new Lines(lines));

@@ -200,7 +200,8 @@ public final class TuningRecord {
     }
 
     private static Bytes storeKey(Coordinate file) {
-        return SystemKeys.of(PREFIX + file);
+        return SystemKeys.join(
+                PREFIX, file.environment(), "/", file.application(), "/", file.cluster(), "/", file.file());
     }
 
     private static Map<String, Entry> decode(KeyValue stored) {

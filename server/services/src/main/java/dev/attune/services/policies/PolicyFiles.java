@@ -34,7 +34,7 @@ public final class PolicyFiles {
 
     /** Returns whether the application of a file may have a policy file. */
     public static boolean hasPolicyFiles(StoreView view, Coordinate file) {
-        return view.firstKey(PolicyTexts.sourcesBelow(file.environment() + "/" + file.application() + "/"))
+        return view.firstKey(PolicyTexts.sources(file.environment(), file.application()))
                 .isPresent();
     }
 
@@ -42,8 +42,9 @@ public final class PolicyFiles {
     public List<Found> findAll(StoreView view, String environment, Optional<String> application) {
         return read(
                 view,
-                PolicyTexts.sourcesBelow(
-                        environment + "/" + application.map(name -> name + "/").orElse("")));
+                application.isPresent()
+                        ? PolicyTexts.sources(environment, application.get())
+                        : PolicyTexts.sourcesBelow(environment + "/"));
     }
 
     /** Returns the policies in a valid text that is not released yet. */

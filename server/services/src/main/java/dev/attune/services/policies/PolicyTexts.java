@@ -120,7 +120,12 @@ public final class PolicyTexts {
 
     /** Returns the index entries below a path, such as {@code ENVIRONMENT/} or {@code ENVIRONMENT/APPLICATION/}. */
     public static KeyRange sourcesBelow(String path) {
-        return KeyRange.prefix(SystemKeys.of(SOURCES + path));
+        return KeyRange.prefix(SystemKeys.join(SOURCES, path));
+    }
+
+    /** Returns the index entries of one application. */
+    static KeyRange sources(String environment, String application) {
+        return KeyRange.prefix(SystemKeys.join(SOURCES, environment, "/", application, "/"));
     }
 
     /** Returns the file that an index entry names. */

@@ -306,9 +306,15 @@ public final class Secrets {
                         () -> "line " + TextPosition.of(document.text(), offset).line());
     }
 
+    /** Returns whether a reader of an update gets any encrypted value. */
+    public static boolean hasSecrets(ConfigUpdate update) {
+        for (FileContent each : update.files()) if (!findEncrypted(each).isEmpty()) return true;
+        return false;
+    }
+
     /** Returns the update of an application as a caller may see it. */
     public ConfigUpdate revealed(String environment, String application, ConfigUpdate update, SecretAccess access) {
-        if (update.files().stream().allMatch(file -> findEncrypted(file).isEmpty())) return update;
+        if (!hasSecrets(update)) return update;
         List<FileContent> files = new ArrayList<>();
         for (FileContent each : update.files())
             files.add(revealed(new Coordinate(environment, application, each.cluster(), each.file()), each, access));

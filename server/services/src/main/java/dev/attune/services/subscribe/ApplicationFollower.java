@@ -370,6 +370,7 @@ final class ApplicationFollower {
     }
 
     private SharedUpdate reveal(ViewKey view, ConfigUpdate update, @Nullable ProposedWrite proposal) {
+        if (!Secrets.hasSecrets(update)) return new SharedUpdate(update);
         SecretAccess access = new SecretAccess(
                 new KeyspaceClient(keyspace), environment, view.reader().rights());
         if (proposal != null) proposal.addReleasesTo(access);

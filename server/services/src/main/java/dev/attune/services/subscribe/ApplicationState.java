@@ -79,12 +79,12 @@ final class ApplicationState {
 
         /** Estimates the memory of this entry, without the parsed releases. */
         long estimateBytes() {
-            long imports = releases.values().stream()
-                    .flatMap(each -> each.imports().stream())
-                    .mapToLong(name -> IMPORT_BYTES
+            long imports = 0;
+            for (Loaded each : releases.values())
+                for (FileName name : each.imports())
+                    imports += IMPORT_BYTES
                             + name.application().length()
-                            + name.file().length())
-                    .sum();
+                            + name.file().length();
             return ENTRY_BYTES
                     + imports
                     + 2L * file.toString().length()

@@ -170,6 +170,10 @@ final class AuditTrailTest {
         WriteRecord files = new WriteRecord("prod", 1, "größer", "", 0, false, List.of());
         Bytes encoded = AuditRecord.setWrite(AuditRecord.setWrite(record.encode(), files.withoutFiles()), files);
         assertThat(encoded).isEqualTo(record.withWrite(files).encode());
+        assertThat(AuditRecord.hasUncheckedWrite(encoded)).isTrue();
+        WriteRecord awaited = new WriteRecord("prod", 1, "\"awaited\":false", "", 0, true, List.of());
+        assertThat(AuditRecord.hasUncheckedWrite(record.withWrite(awaited).encode()))
+                .isFalse();
 
         write(Operation.Put.of(AuditRecord.key(record.id()), encoded));
         assertThat(trail.verify(ADA).problem()).isEmpty();

@@ -19,7 +19,8 @@ public final class RouteLabels {
     public static final String PROBES = "(?i).*/actuator(/.*)?"
             + "|[^{:<*]*/(_?health(z|[-_]?check)?|livez|readyz|liveness|readiness|prometheus)"
             + "(/(\\*\\*|\\{\\*path}|live|liveness|ready|readiness|started|startup)?)?"
-            + "|(/manage|/management|/internal|/q|/-)?/(healthy|ready|metrics)/?";
+            + "|(/manage|/management|/internal|/q|/-)?/(healthy|ready|metrics)/?"
+            + "|/manage(ment)?/info";
 
     private static final Pattern PROBE = Pattern.compile(PROBES);
 

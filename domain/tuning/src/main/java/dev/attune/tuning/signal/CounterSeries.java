@@ -37,7 +37,7 @@ final class CounterSeries extends Series {
 
     @Override
     void add(Sample sample, long step, boolean newer) {
-        if (increments == null) increments = new Increments();
+        if (increments == null) increments = new Increments.Plain();
         addIncrease(step, increments.readCounter(sample));
     }
 

@@ -46,7 +46,7 @@ final class DistributionSeries extends Series {
 
     @Override
     void add(Sample sample, long step, boolean newer) {
-        if (increments == null) increments = new Increments();
+        if (increments == null) increments = new Increments.Plain();
         addObservations(step, increments.readHistogram((Sample.Distribution) sample, steps));
     }
 

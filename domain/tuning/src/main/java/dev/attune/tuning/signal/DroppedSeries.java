@@ -2,7 +2,7 @@ package dev.attune.tuning.signal;
 
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class DroppedSeries {
     private record Key(String metric, Reader reader) {}
 
     private static final class Loss {
-        final Map<String, Long> stepByInstance = new HashMap<>();
+        final Map<String, Long> stepByInstance = new LinkedHashMap<>();
         /** Stands for every instance once there are too many to list. */
         long stepOfAll = Long.MIN_VALUE;
 
@@ -36,7 +36,7 @@ final class DroppedSeries {
     }
 
     private final String application;
-    private final Map<Key, Loss> losses = new HashMap<>();
+    private final Map<Key, Loss> losses = new LinkedHashMap<>();
     private long bytes;
 
     DroppedSeries(String application) {

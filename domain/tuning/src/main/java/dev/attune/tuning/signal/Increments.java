@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the samples of one counter, or of one histogram and its sum, to what has happened since the previous ones. */
-class Increments {
+abstract class Increments {
     private static final double[] NOTHING = {};
     private static final int BASE_BYTES = 88;
 
@@ -16,6 +16,9 @@ class Increments {
     private double[] values = NOTHING;
     private boolean sharesValues;
     private byte[] counts = Bins.NONE;
+
+    /** The increments of a stored series. {@link RequestSender.Source} adds its fields instead, which saves an object for each route. */
+    static final class Plain extends Increments {}
 
     /** @param sum an estimate that {@link #readSum} corrects */
     record Observations(double count, double sum, byte[] bins) {}

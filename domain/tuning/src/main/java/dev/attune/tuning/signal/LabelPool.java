@@ -1,8 +1,8 @@
 package dev.attune.tuning.signal;
 
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,7 +14,7 @@ final class LabelPool {
     private static final int SET_BYTES = 130;
     private static final int LABEL_BYTES = 60;
 
-    private final Map<SortedMap<String, String>, SortedMap<String, String>> sets = new HashMap<>();
+    private final Map<SortedMap<String, String>, SortedMap<String, String>> sets = new LinkedHashMap<>();
     private long bytes;
 
     SeriesId share(SeriesId id) {

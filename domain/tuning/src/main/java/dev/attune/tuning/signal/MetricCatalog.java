@@ -1,7 +1,7 @@
 package dev.attune.tuning.signal;
 
 import dev.attune.tuning.signal.SignalStore.Discovered;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,7 +20,7 @@ final class MetricCatalog {
     private static final int LABEL_NAME_BYTES = 8;
     private static final int SERIES_BYTES = 100;
 
-    private final Map<String, Metric> metrics = new HashMap<>();
+    private final Map<String, Metric> metrics = new LinkedHashMap<>();
     private final NavigableMap<SeriesId, Discovered> listed = new TreeMap<>();
     private long metricBytes;
 

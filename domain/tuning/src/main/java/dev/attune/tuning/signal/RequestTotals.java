@@ -4,6 +4,7 @@ import dev.attune.tuning.signal.RequestSender.Source;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ final class RequestTotals {
     private final Map<String, RequestSender> senders = new TreeMap<>();
     private Map<String, List<RequestShape>> shapes = Map.of();
     private Map<String, ComparisonSide> sides = Map.of();
-    private Increments latest = new Increments();
+    private Increments latest = new Increments.Plain();
     private long senderBytes;
 
     RequestTotals(StoredSeries stored, Steps steps) {
@@ -220,7 +221,7 @@ final class RequestTotals {
     /** Records the routes of some instances of each side, for as long as the comparison lasts. */
     void compare(Map<String, ComparisonSide> newSides) {
         if (sides.equals(newSides)) return;
-        sides = Map.copyOf(newSides);
+        sides = new LinkedHashMap<>(newSides);
         chooseCompared();
     }
 

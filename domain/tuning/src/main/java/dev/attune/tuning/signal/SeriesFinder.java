@@ -2,8 +2,8 @@ package dev.attune.tuning.signal;
 
 import dev.attune.tuning.signal.DroppedSeries.Reader;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class SeriesFinder {
     private final StoredSeries stored;
     private final Runnable limitCheck;
     // Many series share their labels, and matching them is expensive.
-    private final Map<Selector, Map<Object, Boolean>> matches = new HashMap<>();
+    private final Map<Selector, Map<Object, Boolean>> matches = new LinkedHashMap<>();
     private int cachedMatches;
 
     SeriesFinder(StoredSeries stored, Runnable limitCheck) {

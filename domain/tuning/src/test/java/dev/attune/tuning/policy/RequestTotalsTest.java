@@ -65,6 +65,7 @@ class RequestTotalsTest {
                 "/shop/actuator/info",
                 "/management/health/**",
                 "/management/prometheus",
+                "/management/info",
                 "/api/v1/health",
                 "/livez",
                 "/metrics"

@@ -38,7 +38,7 @@ public final class DeclaredValues {
 
     public FileTuning of(FileSnapshot snapshot) {
         return areStoredInReleases()
-                ? new FileTuning(snapshot, policies)
+                ? new FileTuning.Current(snapshot, policies)
                 : new LegacyFileTuning(snapshot, policies, store.compatibilityLevel());
     }
 

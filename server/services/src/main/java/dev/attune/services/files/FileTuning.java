@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The tuned values of one file, and what each kind of edit does to them. Only a policy makes a value tuned. Each release stores these values, and
  * {@link TuningRecord} infers those of older ones. Get an instance from {@link DeclaredValues#of}. Not thread-safe; blocks.
  */
-public sealed class FileTuning permits LegacyFileTuning {
+public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTuning {
     final FileSnapshot snapshot;
     final Optional<TuningRecord> record;
     private final Coordinate file;
@@ -44,6 +44,13 @@ public sealed class FileTuning permits LegacyFileTuning {
      * @param tuned the value that it replaces; null unless a policy had set that
      */
     public record Replacement(String key, String value, @Nullable String tuned, TuningPolicy policy) {}
+
+    /** The current rules, with no exception for an earlier level. */
+    static final class Current extends FileTuning {
+        Current(FileSnapshot snapshot, PolicyFiles policies) {
+            super(snapshot, policies);
+        }
+    }
 
     FileTuning(FileSnapshot snapshot, PolicyFiles policies) {
         this.snapshot = snapshot;

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against a plain sorted map whose every key is looked at, with enough keys for pages to split and to vanish. */
+@Tag("full")
 final class KeyIndexModelTest {
     private final KeyIndex index = new KeyIndex();
     private final NavigableMap<Bytes, List<Change>> model = new TreeMap<>();

@@ -19,8 +19,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 final class NettyPeerTransportTest extends TransportContract {
     private final LoopbackPeers peers = new LoopbackPeers("test");
     private final Map<MemberId, NettyPeerTransport> members = new HashMap<>();

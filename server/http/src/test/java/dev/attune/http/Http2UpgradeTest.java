@@ -15,9 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections that begin with HTTP/1.1 and go on with HTTP/2. */
+@Tag("full")
 final class Http2UpgradeTest {
     private static final String PREFACE = "PRI * HTTP/2.0\n\nSM\n\n";
     private static final String NO_SETTINGS = "\0\0\0\4\0\0\0\0\0";

@@ -24,10 +24,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Request bodies, their parsing, responses and event streams stay within their pools of the memory budget. */
+@Tag("full")
 class RequestMemoryTest {
     private static final int LARGE = 100_000;
     private static final String PUT = "PUT /body HTTP/1.1\nHost: h\nContent-Length: ";

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(strings = {"plain", "TLSv1.2", "TLSv1.3"})
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("full")
 final class WebSocketTest {
     private static final byte[] SMALL = {1, 2, 3};
 
@@ -113,7 +114,6 @@ final class WebSocketTest {
     }
 
     @Test
-    @Tag("full")
     void serverThatDoesNotRead_holdsNoSender_andGetsAllLater() throws Exception {
         Pair pair = connect();
         byte[] large = large();
@@ -144,7 +144,6 @@ final class WebSocketTest {
     }
 
     @Test
-    @Tag("full")
     void listenerThatBlocks_holdsNeitherOthersNorItsSendersNorTheClose() throws Exception {
         Pair blocked = connect();
         Pair other = connect();

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.Banner;
@@ -26,6 +27,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
 
 /** Runs on the real health endpoint. Its types differ between Spring Boot 3 and 4, so the indicators are proxies. */
+@Tag("full")
 class HealthCheckTest {
     private static final String BOOT_3 = "org.springframework.boot.actuate.health.";
     private static final String HEALTH = ClassUtils.isPresent(BOOT_3 + "HealthEndpoint", null)

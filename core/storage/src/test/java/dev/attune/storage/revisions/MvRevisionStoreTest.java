@@ -18,12 +18,14 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link MvRevisionStore} on a real directory, with kills. */
+@Tag("full")
 final class MvRevisionStoreTest {
     private static final RevisionOptions SMALL = new RevisionOptions(1, 4000, 30);
 

@@ -10,10 +10,12 @@ import dev.attune.model.Bytes;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 final class EditOutputTest {
     private static final String TOO_LARGE = "too large after the edit";
     private static final Bytes BLOCK = Bytes.utf8("a: |\n" + " ".repeat(10_000) + "x\nb: 1\n");

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Releases under the default guards in virtual time: three unequal instances with random requests, one of them a canary. */
+@Tag("full")
 class DefaultGuardsTest {
     private static final List<GuardSpec> GUARDS = new PolicyReader(new Language()).guards("guards: [default]");
     private static final long START = 1_700_000_400_000L;
@@ -101,7 +102,6 @@ class DefaultGuardsTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
     void harmlessReleases_pass(Situation situation) {
         for (int seed = 0; seed < 50; seed++) {
             StageVerdict verdict = new Fleet(situation, seed).release(Effect.NONE).verdict;
@@ -188,7 +188,6 @@ class DefaultGuardsTest {
     }
 
     @Test
-    @Tag("full")
     void whileTheBaselineIsReplaced_harmIsRolledBack_andHarmlessReleasesAndRepairsPass() {
         List<Effect> harms =
                 List.of(Effect.ERRORS, Effect.SLOWER, Effect.HANGING, Effect.FORBIDDEN, Effect.PARTLY_FORBIDDEN);

@@ -26,12 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Presets, from their text to their decisions in virtual time. */
+@Tag("full")
 class PresetTest {
     private static final PolicyReader READER = new PolicyReader(new Language());
     private static final String NIGHT_AND_DAY = "preset: schedule, key: size, tz: Europe/Berlin, schedule:"

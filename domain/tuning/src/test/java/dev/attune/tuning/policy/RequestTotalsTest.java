@@ -6,12 +6,14 @@ import dev.attune.tuning.policy.StageReview.Concern;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which requests the default guards count, and as what. */
+@Tag("full")
 class RequestTotalsTest {
     private static final String ALL = "";
 

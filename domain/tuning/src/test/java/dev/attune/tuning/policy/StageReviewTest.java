@@ -6,9 +6,11 @@ import dev.attune.tuning.policy.StageReview.Concern;
 import dev.attune.tuning.verdict.Verdict;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The outcome and the words of single stages. {@link RouteScenariosTest} measures how reliable they are. */
+@Tag("full")
 class StageReviewTest {
     private static final String PAY = "POST /orders";
     private static final String REPORT = "GET /report";

@@ -44,9 +44,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs one request in the middle of another, before each of its keyspace calls in turn. */
+@Tag("full")
 final class DraftsTest {
     private static final Principal AUTHOR = RunningFacade.ADMIN;
     private static final Principal REVIEWER = new Principal("reviewer", Optional.of(Role.ADMIN), "reviewer");

@@ -69,6 +69,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The queues on a real store, with receivers on loopback and a clock that the test moves. */
+@Tag("full")
 final class NotificationDeliveryTest {
     private static final Principal ADMIN = Callers.administrator("ada");
 
@@ -451,7 +452,6 @@ final class NotificationDeliveryTest {
     }
 
     @Test
-    @Tag("full")
     void queueAndLog_areBounded() {
         receiver.respond(503, "");
         int last = DeliveryDispatcher.PENDING_MAX * 2 + 4;

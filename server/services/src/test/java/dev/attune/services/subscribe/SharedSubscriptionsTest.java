@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 final class SharedSubscriptionsTest {
     private static final Principal ADA = Callers.administrator("ada");
 
@@ -115,7 +116,6 @@ final class SharedSubscriptionsTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("S2: ten thousand releases in a row while a thousand follow: none misses the last state")
     void longRunOfReleases_endsWithTheLastStateForEveryone() {
         long seed = Long.getLong("attune.seed", 1);
@@ -150,7 +150,6 @@ final class SharedSubscriptionsTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("S2: a storm of releases reaches a thousand followers as few updates, the first at once")
     void stormOfReleases_isToldInRounds() {
         List<RecordingSink> followers = new ArrayList<>();
@@ -507,7 +506,6 @@ final class SharedSubscriptionsTest {
     }
 
     @Test
-    @Tag("full")
     @DisplayName("1,000 publishes while 100 subscribers come, stall and resume: none misses the last state")
     void thousandPublishes_noSubscriberMissesTheLastState() {
         long seed = 5;

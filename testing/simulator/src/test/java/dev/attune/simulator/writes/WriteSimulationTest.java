@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("R13: what Attune says of a checked write is what the instances run")
+@Tag("full")
 final class WriteSimulationTest {
     private static final int SEEDS = 2_000;
 
@@ -47,7 +48,6 @@ final class WriteSimulationTest {
     }
 
     @Test
-    @Tag("full")
     void manySeeds_haveTrueOutcomesAndReachEverySituation() throws InterruptedException {
         SeedSummary summary = new SeedSummary();
         new SeedRunner(seed -> WriteSimulation.run(seed, WriteWorkload.FAULTS, WriteParts.real(), null), 2, 3)
@@ -58,7 +58,6 @@ final class WriteSimulationTest {
     }
 
     @ParameterizedTest
-    @Tag("full")
     @EnumSource(WriteMutant.class)
     void injectedBug_isFound(WriteMutant mutant) {
         WriteWorkload workload =

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @ParameterizedClass(name = "tuned at level {0}, written at level {1}")
 @CsvSource({"5, 5", "5, 6", "6, 5", "6, 6"})
+@Tag("full")
 class TunedDeploymentTest {
     private static final String REPOSITORY = "# sizes\nqueue:\n  size: 256\ncolor: red\n";
     private static final String POLICY =

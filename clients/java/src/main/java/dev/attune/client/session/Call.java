@@ -18,6 +18,9 @@ public abstract class Call<T> extends CompletableFuture<T> {
     long deadlineNanos;
     long id;
     byte[] bytes = new byte[0];
+    // Guards the start and the end of an attempt, and the end of the call. Applications may lock the future itself.
+    private final Object attemptLock = new Object();
+    private boolean ended;
     volatile @Nullable Link sentOn;
     volatile long retryAtNanos;
     volatile boolean waitsForRetry;
@@ -64,5 +67,37 @@ public abstract class Call<T> extends CompletableFuture<T> {
         id = callId;
         deadlineNanos = nowNanos + timeoutNanos;
         bytes = ClientFrameCodec.encode(frame(callId));
+    }
+
+    /** Records an attempt, and returns whether to send it: not after the call has ended, or while another may get a response. */
+    final boolean startAttempt(Link link) {
+        synchronized (attemptLock) {
+            Link last = sentOn;
+            if (ended || (last != null && !last.isClosed())) return false;
+            // The lost attempt may have been applied. The request id makes the retry idempotent (guarantee G4).
+            if (last != null && mutation) maybeDone = true;
+            waitsForRetry = false;
+            repeated = maybeDone;
+            sentOn = link;
+            return true;
+        }
+    }
+
+    /** Records that the attempt on a link was refused. A late refusal from a lost link says nothing about a newer attempt. */
+    final void awaitRetry(Link link, long atNanos) {
+        synchronized (attemptLock) {
+            if (sentOn != link) return;
+            retryAtNanos = atNanos;
+            waitsForRetry = true;
+            sentOn = null;
+        }
+    }
+
+    /** Prevents further attempts, and returns whether one without a definite response may have changed data. */
+    final boolean endAttempts() {
+        synchronized (attemptLock) {
+            ended = true;
+            return mutation && (maybeDone || sentOn != null);
+        }
     }
 }

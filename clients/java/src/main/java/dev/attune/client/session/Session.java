@@ -102,24 +102,21 @@ public final class Session implements AutoCloseable {
 
     private void send(Call<?> call) {
         Link current = link;
-        if (current != null && current.isReady() && call.sentOn == null && !call.isDone()) sendOn(current, call);
+        if (current != null && current.isReady()) sendOn(current, call);
     }
 
     private boolean isRefused(Call<?> call, int bytesMax) {
         if (call.bytes.length <= bytesMax) return false;
         if (calls.take(call))
             call.failed(
-                    call.maybeDone ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.TOO_LARGE,
+                    call.endAttempts() ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.TOO_LARGE,
                     "request: " + call.bytes.length + " bytes (expected: <= " + bytesMax + ")");
         return true;
     }
 
     private void sendOn(Link current, Call<?> call) {
         if (!current.isAsWritten() && isRefused(call, SessionProtocol.EARLIER_CLIENT_FRAME_BYTES_MAX)) return;
-        call.waitsForRetry = false;
-        call.repeated = call.maybeDone;
-        call.sentOn = current;
-        current.send(call.bytes);
+        if (call.startAttempt(current)) current.send(call.bytes);
     }
 
     /** Opens a stream as soon as the session is connected. */
@@ -326,17 +323,14 @@ public final class Session implements AutoCloseable {
     private void repeatIfDue(Link current, Call<?> call, long now) {
         Link last = call.sentOn;
         if (last != null && !last.isClosed()) return;
-        // The lost attempt may have been applied. The request id makes the retry idempotent (guarantee G4).
-        if (last != null && call.mutation) call.maybeDone = true;
         if (!call.waitsForRetry || now - call.retryAtNanos >= 0) sendOn(current, call);
     }
 
     private void expire(Call<?> call) {
         if (!calls.take(call)) return;
+        ErrorCode code = call.endAttempts() ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.DEADLINE_EXCEEDED;
         if (!call.openOutcome.isEmpty()) call.failed(ErrorCode.OUTCOME_UNKNOWN, call.openOutcome);
-        else if (call.mutation && (call.maybeDone || call.sentOn != null))
-            call.failed(ErrorCode.OUTCOME_UNKNOWN, "no answer within the deadline; " + trouble);
-        else call.failed(ErrorCode.DEADLINE_EXCEEDED, "no answer within the deadline; " + trouble);
+        else call.failed(code, "no answer within the deadline; " + trouble);
     }
 
     private void handOver(long now) {
@@ -436,8 +430,7 @@ public final class Session implements AutoCloseable {
         if (next != null) next.close("client is closed");
         for (Call<?> call : calls.all()) {
             if (!calls.take(call)) continue;
-            boolean open = call.mutation && (call.maybeDone || call.sentOn != null);
-            call.failed(open ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.UNAVAILABLE, "client is closed");
+            call.failed(call.endAttempts() ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.UNAVAILABLE, "client is closed");
         }
         streams.clear();
         streamsById.clear();
@@ -559,6 +552,7 @@ public final class Session implements AutoCloseable {
             ErrorCode code = failure.code();
             if (!RetryRules.isRetried(code)) {
                 if (!calls.take(call)) return;
+                call.endAttempts();
                 boolean open = call.maybeDone && !RetryRules.coversAllAttempts(code);
                 call.failed(open ? ErrorCode.OUTCOME_UNKNOWN : code, failure.message());
                 return;
@@ -568,9 +562,7 @@ public final class Session implements AutoCloseable {
                 call.openOutcome = failure.message();
             long now = nanoClock.getAsLong();
             long delay = Math.max(failure.retryAfterMillis(), options.retry().delayMillis(call.attempts++, random));
-            call.retryAtNanos = now + delay * NANOS_PER_MILLI;
-            call.waitsForRetry = true;
-            call.sentOn = null;
+            call.awaitRetry(current, now + delay * NANOS_PER_MILLI);
             trouble = code + " from " + current.endpoint().getAuthority() + ": " + failure.message();
             // This node may be the only one that cannot reach a quorum, so try another.
             boolean stuck = now - current.lastSuccessNanos > NANOS_PER_MILLI * 1_000;

@@ -1,0 +1,62 @@
+package dev.attune.client.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.client.kv.KvClient;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** The timer thread ends calls while the thread of a new connection sends those that have waited for it. */
+final class ExpiredCallTest {
+    private final Members members = new Members();
+    private final AtomicLong nanos = new AtomicLong();
+    private final Session session =
+            new Session(SessionOptions.of(List.of(URI.create("ws://a:1/s"))), members, nanos::get, () -> 0);
+    private final KvClient keys =
+            new KvClient(session, new RequestIds(1), Runnable::run, nanos::get, Duration.ofSeconds(1));
+
+    @Test
+    void writeThatExpiresDuringAReconnection_isNotSentAfterItsFailure() {
+        session.tick();
+        // This call fails when it is about to be sent, which gives the timer its turn before the next call.
+        keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[2 << 20])).whenComplete((result, failure) -> {
+            nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+            session.tick();
+        });
+        var expired = keys.put(Bytes.utf8("key"), Bytes.EMPTY);
+
+        members.greet();
+
+        assertFailure(expired, ErrorCode.DEADLINE_EXCEEDED);
+        assertThat(members.sent).doesNotContain("a2");
+    }
+
+    @Test
+    void writeThatWasSentBeforeItExpired_hasAnUnknownOutcome() {
+        session.tick();
+        var sent = keys.put(Bytes.utf8("key"), Bytes.EMPTY);
+        members.greet();
+
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        session.tick();
+
+        assertThat(members.sent).contains("a1");
+        assertFailure(sent, ErrorCode.OUTCOME_UNKNOWN);
+    }
+
+    private static void assertFailure(CompletableFuture<?> call, ErrorCode code) {
+        assertThat(call)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOfSatisfying(
+                        AttuneException.class, e -> assertThat(e.code()).isEqualTo(code));
+    }
+}

@@ -31,6 +31,7 @@ import dev.attune.services.settings.SettingsService;
 import dev.attune.services.transfer.EnvironmentExporter;
 import dev.attune.workflows.access.AccessReviewService;
 import dev.attune.workflows.apply.ApplyService;
+import dev.attune.workflows.bake.HarmService;
 import dev.attune.workflows.bulk.BulkFileService;
 import dev.attune.workflows.catalog.CatalogService;
 import dev.attune.workflows.catalog.ErasureService;
@@ -83,6 +84,7 @@ final class WorkflowPermissionsTest {
                 ErasureService.class,
                 RuleService.class,
                 DraftService.class,
+                HarmService.class,
                 HistoryService.class,
                 OverviewService.class,
                 PromotionService.class,
@@ -127,11 +129,13 @@ final class WorkflowPermissionsTest {
                 "TimelineService.of/6",
                 Set.of(Verb.READ),
                 by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10, memory));
-        HistoryService history = new HistoryService(reads, files.pipeline().rolloutIndex(), WriteLabels.createIndex());
+        HistoryService history = new HistoryService(
+                reads, files.pipeline().rolloutIndex(), WriteLabels.createIndex(), Clock.systemUTC());
         matrix.row(
                 "HistoryService.list/2",
                 Set.of(Verb.READ),
                 by -> history.list(by, new HistoryQuery("prod", "orders", "", "", 0, Long.MAX_VALUE, 10)));
+        matrix.row("HarmService.list/3", Set.of(Verb.READ), by -> new HarmService(reads).list(by, "prod", "orders"));
         undo(new UndoService(reads, files.pipeline(), changes, rollouts.rollouts(), audit, WriteLabels.createIndex()));
         matrix.row("OverviewService.of/1", Permission.KNOWN, overview::of);
         ReleaseRetention retention = new ReleaseRetention(

@@ -29,7 +29,10 @@ public record HistoryPage(
             List<File> files,
             @JsonPropertyDescription("The number of further files.") @Nullable Integer moreFiles,
             @JsonUnwrapped Result result,
-            @JsonPropertyDescription("Present if the write was released, and a rollback has undone it since.") @Nullable Undo undone) {}
+            @JsonPropertyDescription("Present if the write was released, and a rollback has undone it since.") @Nullable Undo undone,
+            @JsonPropertyDescription(
+                            "The results of its bake time, for the first 200 applications that use it and report metrics or logs, the worse ones first. Absent for none.")
+                    @Nullable List<BakeInfo> bake) {}
 
     /** The rollback that has undone a write. */
     public record Undo(String by, String time, long revision) {}

@@ -21,7 +21,11 @@ public record EnvironmentSettingsRequest(
                         "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")
                 @Nullable List<String> emergencyPolicies,
         @JsonPropertyDescription("The approvals of the applications that need another number. Absent to keep them.")
-                @Nullable Map<String, Integer> applicationApprovals) {
+                @Nullable Map<String, Integer> applicationApprovals,
+        @JsonPropertyDescription("The bake time, 180 to 3600, or 0 for none. Absent to keep it.") @Nullable Integer bakeSeconds,
+        @JsonPropertyDescription(
+                        "Whether Attune undoes a write after which an application is clearly worse. Absent to keep it.")
+                @Nullable Boolean bakeUndo) {
     /** A freeze window. Both times are required. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Freeze(@Nullable String from, @Nullable String to, @Nullable String reason) {}

@@ -20,7 +20,11 @@ public record EnvironmentSettingsResponse(
         @JsonPropertyDescription(
                         "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")
                 @Nullable List<String> emergencyPolicies,
-        @JsonPropertyDescription("The approvals of the applications that need another number.") @Nullable Map<String, Integer> applicationApprovals) {
+        @JsonPropertyDescription("The approvals of the applications that need another number.") @Nullable Map<String, Integer> applicationApprovals,
+        @JsonPropertyDescription("The bake time; 0 if it is off. Absent for the default, 300.") @Nullable Integer bakeSeconds,
+        @JsonPropertyDescription(
+                        "True if Attune undoes a write after which an application is clearly worse; otherwise absent.")
+                @Nullable Boolean bakeUndo) {
     /** A freeze window. */
     public record Freeze(String from, String to, String reason) {}
 

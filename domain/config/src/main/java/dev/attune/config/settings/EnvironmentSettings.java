@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param emergencyPolicies the tuning policies, as {@code application/name}, that may turn their flag off despite
  *     approvals and freeze windows
  * @param applicationApprovals the approvals of the applications that need another number; see {@link #forApplications}
+ * @param bake null for the defaults. An earlier version has no bake time, and ignores this
  */
 public record EnvironmentSettings(
         int approvals,
@@ -44,7 +45,8 @@ public record EnvironmentSettings(
         boolean restart,
         DeliveryDefaults delivery,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emergencyPolicies,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> applicationApprovals) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> applicationApprovals,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BakeSettings bake) {
     /** The default settings. */
     public static final EnvironmentSettings NONE = new EnvironmentSettings(0, List.of(), 0, 0);
 
@@ -73,7 +75,7 @@ public record EnvironmentSettings(
     /** Creates settings without restarts, and with the default delivery. */
     public EnvironmentSettings(
             int approvals, List<Freeze> freezes, int keepReleases, int keepDays, TuningBudgets tuning) {
-        this(approvals, freezes, keepReleases, keepDays, tuning, false, null, null, null);
+        this(approvals, freezes, keepReleases, keepDays, tuning, false, null, null, null, null);
     }
 
     public EnvironmentSettings(
@@ -85,7 +87,8 @@ public record EnvironmentSettings(
             boolean restart,
             @Nullable DeliveryDefaults delivery,
             @Nullable List<String> emergencyPolicies,
-            @Nullable Map<String, Integer> applicationApprovals) {
+            @Nullable Map<String, Integer> applicationApprovals,
+            @Nullable BakeSettings bake) {
         requireCount(approvals);
         this.applicationApprovals = Collections.unmodifiableMap(
                 new TreeMap<>(applicationApprovals == null ? Map.of() : applicationApprovals));
@@ -100,6 +103,7 @@ public record EnvironmentSettings(
         this.keepReleases = keepReleases;
         this.keepDays = keepDays;
         this.restart = restart;
+        this.bake = BakeSettings.DEFAULT.equals(bake) ? null : bake;
         this.delivery = delivery == null ? DeliveryDefaults.DEFAULT : delivery;
         this.emergencyPolicies = emergencyPolicies == null ? List.of() : List.copyOf(emergencyPolicies);
         this.tuning = tuning == null ? TuningBudgets.DEFAULT : tuning;
@@ -111,6 +115,11 @@ public record EnvironmentSettings(
             throw new IllegalArgumentException("approvals: " + approvals + " (expected: 0..16)");
     }
 
+    /** Returns the settings of the bake time, or else their defaults. */
+    public BakeSettings bakeOrDefault() {
+        return bake == null ? BakeSettings.DEFAULT : bake;
+    }
+
     /** Returns these settings with the highest number of approvals that one of the applications needs. */
     public EnvironmentSettings forApplications(Collection<String> applications) {
         if (applicationApprovals.isEmpty()) return this;
@@ -119,7 +128,7 @@ public record EnvironmentSettings(
                 .max()
                 .orElse(approvals);
         return new EnvironmentSettings(
-                needed, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, null);
+                needed, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, null, bake);
     }
 
     /** Returns these settings with another number of approvals for one application. */
@@ -127,7 +136,7 @@ public record EnvironmentSettings(
         Map<String, Integer> next = new TreeMap<>(applicationApprovals);
         next.put(application, count);
         return new EnvironmentSettings(
-                approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, next);
+                approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, next, bake);
     }
 
     /** Returns these settings without the approvals and emergency policies of an application. */
@@ -138,10 +147,10 @@ public record EnvironmentSettings(
                 .filter(each -> !each.startsWith(application + "/"))
                 .toList();
         return new EnvironmentSettings(
-                approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, policies, next);
+                approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, policies, next, bake);
     }
 
-    /** Describes the approvals and the present or future freezes that these settings have and the next ones lack. */
+    /** Describes the approvals, the bake time and the present or future freezes that these settings have and the next ones lack. */
     public List<String> listRelaxedBy(EnvironmentSettings next, long nowMillis) {
         List<String> relaxed = new ArrayList<>();
         if (next.approvals < approvals) relaxed.add("approvals lowered from " + approvals + " to " + next.approvals);
@@ -152,6 +161,8 @@ public record EnvironmentSettings(
             int after = next.applicationApprovals.getOrDefault(application, next.approvals);
             if (after < before) relaxed.add("approvals of " + application + " lowered from " + before + " to " + after);
         }
+        if (bakeOrDefault().seconds() > 0 && next.bakeOrDefault().seconds() == 0) relaxed.add("bake time turned off");
+        if (bakeOrDefault().undo() && !next.bakeOrDefault().undo()) relaxed.add("automatic undo turned off");
         for (Freeze each : freezes) {
             long from = Math.max(each.fromMillis, nowMillis);
             if (from < each.toMillis

@@ -60,7 +60,7 @@ record HttpMetrics(
             USUAL.stream().flatMap(each -> listForms(each).stream()).toList();
 
     /** Returns the metrics of a histogram with buckets, and of one without. */
-    private static List<HttpMetrics> listForms(RequestMetric metric) {
+    static List<HttpMetrics> listForms(RequestMetric metric) {
         String name = metric.name();
         return List.of(
                 of(name, name, metric.routeLabel(), metric.statusLabel()),

@@ -57,14 +57,18 @@ final class TrafficReader {
         Map<List<String>, StepTotals> durations =
                 select.apply(metrics.seconds()).splitBy(metrics.responseLabels());
         select.apply(metrics.all()).splitBy(metrics.responseLabels()).forEach((labels, counts) -> {
-            String path = labels.get(0);
-            String name = (labels.get(2) + labels.get(3) + " " + path).strip();
-            String route = NO_ROUTE.contains(path)
-                    ? Traffic.UNMATCHED
-                    : CONTROL.matcher(name).replaceAll("?");
-            sources.add(new Source(route, labels.get(1), metrics.isAbandoned(labels), counts, durations.get(labels)));
+            sources.add(new Source(
+                    nameRoute(labels), labels.get(1), metrics.isAbandoned(labels), counts, durations.get(labels)));
         });
         return sources;
+    }
+
+    /** Returns the route with these values of the {@link HttpMetrics#responseLabels}. */
+    static String nameRoute(List<String> labels) {
+        String path = labels.get(0);
+        if (NO_ROUTE.contains(path)) return Traffic.UNMATCHED;
+        return CONTROL.matcher((labels.get(2) + labels.get(3) + " " + path).strip())
+                .replaceAll("?");
     }
 
     boolean hasRoutes() {

@@ -28,6 +28,7 @@ final class RequestSender {
     boolean compared;
 
     long heardStep;
+    long firstStep;
     long routesStoppedStep;
 
     // Sorted by fingerprint.

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ final class RequestTotals {
     private Map<String, ComparisonSide> sides = Map.of();
     private Increments latest = new Increments.Plain();
     private long senderBytes;
+    RequestListener listener = RequestListener.NONE;
 
     RequestTotals(StoredSeries stored, Steps steps) {
         this.stored = stored;
@@ -98,7 +100,7 @@ final class RequestTotals {
         boolean isHistogram = sample instanceof Sample.Distribution;
         long fingerprint = RequestSender.fingerprint(shape.metric().name(), id.labels());
         Source source = sender.find(fingerprint);
-        if (source != null && !isHistogram) return acceptCounterOfHistogram(sample, source);
+        if (source != null && !isHistogram) return acceptCounterOfHistogram(sample, shape, source);
         if (!isHistogram) {
             fingerprint = RequestSender.fingerprint(id.metric(), id.labels());
             source = sender.find(fingerprint);
@@ -119,17 +121,21 @@ final class RequestTotals {
         if (source.total == null || (isHistogram && !stored.hasRoom(stored.room.growth())))
             return refuse(id, SampleOutcome.MEMORY_BUDGET, nowMillis);
         if (source.route == null || source.route.removed) source.route = findRoute(sample, sender, isKnown, nowMillis);
-        add(sample, source);
+        // The first total of a series has no increase. But if its instance has reported before, the series is new, and
+        // all of it is.
+        add(sample, shape, source, !isKnown && sender.firstStep < sender.heardStep - 1);
         return SampleOutcome.KEPT;
     }
 
     private SampleOutcome refuse(SeriesId id, SampleOutcome cause, long nowMillis) {
         stored.dropped.record(id, DroppedSeries.Reader.TOTALS, cause, steps.at(nowMillis));
+        listener.noteLoss();
         return cause;
     }
 
     private RequestSender addSender(String instance, long nowMillis) {
         RequestSender sender = new RequestSender(instance.intern());
+        sender.firstStep = steps.at(nowMillis);
         senders.put(sender.instance, sender);
         senderBytes += sender.bytes();
         if (!stored.hasRoom(stored.room.routes()) || !stored.hasRoomForRoutes(1, nowMillis))
@@ -139,21 +145,24 @@ final class RequestTotals {
     }
 
     /** The histogram has the count already, and an estimate of the sum. */
-    private SampleOutcome acceptCounterOfHistogram(Sample sample, Source source) {
+    private SampleOutcome acceptCounterOfHistogram(Sample sample, RequestShape shape, Source source) {
         if (sample.endsSeries() || sample.series().metric().endsWith(DistributionSeries.COUNT))
             return SampleOutcome.KEPT;
         if (!source.isNew(sample)) return SampleOutcome.DUPLICATE;
         double sum = source.readSum(sample, steps);
+        publish(sample, shape, source, 0, sum);
         update(source, series -> {
             if (series instanceof DistributionSeries each) each.addSum(each.stepOfReport(sample.atMillis()), sum);
         });
         return SampleOutcome.KEPT;
     }
 
-    private void add(Sample sample, Source source) {
+    private void add(Sample sample, RequestShape shape, Source source, boolean isNewSeries) {
         if (sample instanceof Sample.Distribution histogram) {
             senderBytes -= source.bytes();
             Increments.Observations added = source.readHistogram(histogram, steps);
+            if (added != null) publish(sample, shape, source, added.count(), added.sum());
+            else if (isNewSeries) publishWhole(histogram, shape, source);
             source.shareValues(latest);
             latest = source;
             senderBytes += source.bytes();
@@ -163,10 +172,31 @@ final class RequestTotals {
             });
         } else {
             double increase = source.readCounter(sample);
+            double gained = isNewSeries && sample instanceof Sample.Total first ? first.value() : increase;
+            boolean isCount = sample.series().metric().endsWith(DistributionSeries.COUNT);
+            publish(sample, shape, source, isCount ? gained : 0, isCount ? 0 : gained);
             update(source, series -> {
                 if (series instanceof CounterSeries each) each.addIncrease(each.open(sample.atMillis()), increase);
             });
         }
+    }
+
+    private void publishWhole(Sample.Distribution histogram, RequestShape shape, Source source) {
+        double[] counts = histogram.counts();
+        publish(
+                histogram,
+                shape,
+                source,
+                DoubleStream.of(counts).sum(),
+                Bins.sum(Bins.pack(histogram.values(), counts)));
+    }
+
+    private void publish(Sample sample, RequestShape shape, Source source, double requests, double seconds) {
+        // Only the total of probes has a route.
+        boolean isProbe = source.total == null
+                || source.total.id.labels().containsKey(shape.metric().routeLabel());
+        if (!isProbe && !Double.isNaN(requests + seconds))
+            listener.count(shape.metric(), sample.series(), requests, seconds);
     }
 
     private void update(Source source, Consumer<Series> change) {

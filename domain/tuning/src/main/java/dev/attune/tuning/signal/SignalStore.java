@@ -141,6 +141,11 @@ public final class SignalStore {
         stored.requests.setShapes(shapes);
     }
 
+    /** Sets the receiver of all requests that arrive from now on. */
+    public void passRequestsTo(RequestListener listener) {
+        stored.requests.listener = listener;
+    }
+
     /** Sets which of the wanted series policies and guards read. Only memory limits them, and only totals are evicted later. */
     public void need(List<Selector> selectors) {
         stored.setNeeded(selectors);

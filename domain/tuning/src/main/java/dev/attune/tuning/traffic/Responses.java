@@ -11,7 +11,7 @@ package dev.attune.tuning.traffic;
  */
 public record Responses(
         double succeeded, double redirected, double rejected, double failed, double abandoned, double seconds) {
-    static final Responses NONE = new Responses(0, 0, 0, 0, 0, 0);
+    public static final Responses NONE = new Responses(0, 0, 0, 0, 0, 0);
 
     /** Returns the responses with one status. */
     public static Responses of(String status, double count, double seconds) {
@@ -38,17 +38,17 @@ public record Responses(
                 seconds + other.seconds);
     }
 
-    double all() {
+    public double all() {
         return succeeded + redirected + rejected + failed + abandoned;
     }
 
     /** Returns the requests whose durations count. An abandoned one may have hung. */
-    double timed() {
+    public double timed() {
         return succeeded + abandoned;
     }
 
     /** Returns NaN without a {@linkplain #timed timed} request. */
-    double meanSeconds() {
+    public double meanSeconds() {
         return seconds / timed();
     }
 }

@@ -27,11 +27,11 @@ final class ShopSecond {
     final List<Flow> flows;
     private final double severity;
 
-    ShopSecond(int instance, int time, double severity, List<Flow> usual) {
+    ShopSecond(int instance, int time, boolean hasRelease, double severity, List<Flow> usual) {
         this.instance = instance;
         this.time = time;
         this.severity = severity;
-        hasRelease = instance == 0 && time >= 0;
+        this.hasRelease = hasRelease;
         flows = new ArrayList<>(usual);
     }
 

@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.tuning.bake.TrafficLog;
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.policy.ShopSecond.Flow;
 import dev.attune.tuning.signal.ComparisonSide;
@@ -10,6 +11,7 @@ import dev.attune.tuning.signal.Sample;
 import dev.attune.tuning.signal.SeriesId;
 import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalStore;
+import dev.attune.tuning.signal.Steps;
 import dev.attune.tuning.traffic.TrafficHistory;
 import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
@@ -39,6 +41,7 @@ final class SimulatedShop {
     private final int[] phases;
     private List<GuardSpec> guards = READER.guards("guards: [default]");
     private int now = -HISTORY;
+    private boolean hasCanary = true;
 
     /** @param rate the requests per second and instance */
     record Size(int instances, double rate, int rareRoutes) {}
@@ -72,6 +75,25 @@ final class SimulatedShop {
         while (now < 0) advance();
         store.shrinkTo(0, Eviction.LAST_ROUTES, RELEASE_MILLIS);
         store.compare(sides);
+    }
+
+    /** Gives the release to all instances at once, after some seconds of history, and returns the log of its bake time. */
+    TrafficLog writeWithoutCanary(int historySeconds) {
+        hasCanary = false;
+        now = -historySeconds;
+        TrafficLog log = new TrafficLog(step());
+        store.passRequestsTo(new TrafficRecorder(log));
+        while (now < 0) advance(log);
+        return log;
+    }
+
+    void advance(TrafficLog log) {
+        advance();
+        log.advanceTo(step());
+    }
+
+    private long step() {
+        return Steps.DEFAULT.at(RELEASE_MILLIS + now * 1_000L);
     }
 
     int seconds() {
@@ -115,7 +137,8 @@ final class SimulatedShop {
                 .filter(each -> each.instance == instance)
                 .forEach(each -> totals.put(each, new double[2]));
         for (int time = at - STEP; time < at; time++) {
-            ShopSecond second = new ShopSecond(instance, time, severity, usual);
+            ShopSecond second =
+                    new ShopSecond(instance, time, time >= 0 && (instance == 0 || !hasCanary), severity, usual);
             scenario.effect().accept(second);
             for (Flow flow : second.flows) {
                 // Arrivals are a Poisson process, and half of a duration is exponentially distributed.

@@ -3,7 +3,9 @@ package dev.attune.autopilot.signals;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
+import dev.attune.tuning.bake.TrafficLog;
 import dev.attune.tuning.policy.GuardMetrics;
+import dev.attune.tuning.policy.TrafficRecorder;
 import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.signal.Eviction;
 import dev.attune.tuning.signal.RequestMetric;
@@ -64,11 +66,14 @@ final class AppSignals {
     private final Map<String, String> templateLevels = new HashMap<>();
     private final CanaryErrors canaryErrors = new CanaryErrors();
     private final Deployments deployments;
+    private final TrafficLog traffic;
+    private final TrafficRecorder recorder;
     // When each log sender without a connection was last seen. Nothing reports that such a sender has left.
     private final Map<String, Long> unconnected = new HashMap<>();
     private long logCounterBytes;
     private int idLengthMax;
     private volatile long heardMillis;
+    private volatile long reportedMillis;
     private volatile List<String> droppedMetrics = List.of();
     private @Nullable RequestMetric requests;
 
@@ -83,6 +88,9 @@ final class AppSignals {
         this.templates = new LogTemplates(name);
         this.logs = new LogSignals(templates);
         this.deployments = new Deployments(nowMillis);
+        this.traffic = new TrafficLog(steps.at(nowMillis));
+        this.recorder = new TrafficRecorder(traffic);
+        store.passRequestsTo(recorder);
         store.want(interests.selectors(), List.of());
         store.nameRequests(null, GuardMetrics.listRequestShapes(null));
         store.searchTemplatesWith(templates::findContaining);
@@ -101,6 +109,12 @@ final class AppSignals {
     synchronized IngestResult take(SignalBatch batch, String instance, boolean joined, Room room, long nowMillis) {
         heardMillis = nowMillis;
         store.limitGrowth(room);
+        traffic.advanceTo(store.steps().at(nowMillis));
+        traffic.recordRoutes(room.kept() > 0);
+        if (!instance.isEmpty() && (room.growth() > 0 || joined)) {
+            reportedMillis = nowMillis;
+            traffic.noteReport(instance);
+        }
         EnumMap<SampleOutcome, Long> outcomes = new EnumMap<>(SampleOutcome.class);
         // Histograms go first, so that their counts and sums are not taken for counters of their own.
         for (boolean histograms : new boolean[] {true, false})
@@ -169,6 +183,7 @@ final class AppSignals {
             if (side == ComparisonSide.CANARY || !late) each.errors.add(mined.template(), instance, side, nowMillis);
         }
         canaryErrors.add(mined, instance, isCanary, nowMillis);
+        traffic.addError(mined.template());
     }
 
     private void note(
@@ -184,6 +199,7 @@ final class AppSignals {
     /** Runs once per step: converts the log counts to samples, and removes expired selectors. */
     synchronized void step(Room room, long nowMillis) {
         store.limitGrowth(room);
+        traffic.advanceTo(store.steps().at(nowMillis));
         logs.take(nowMillis, each -> store.offer(name, each, nowMillis));
         if (interests.expire(nowMillis)) applyInterests();
         store.measure(nowMillis);
@@ -213,6 +229,7 @@ final class AppSignals {
                 + store.bytes()
                 + templates.bytes()
                 + logCounterBytes
+                + traffic.bytes()
                 + deployments.bytes()
                 + (SOURCE_BYTES + 3L * idLengthMax) * sources.size();
     }
@@ -221,6 +238,7 @@ final class AppSignals {
         long target = bytes() - bytes;
         // A series is larger than its counter, so most of these counters have no series.
         if (logCounterBytes > store.bytes()) dropLogCounters();
+        if (eviction.losesData()) traffic.dropRoutes();
         if (eviction.losesData()) deployments.shrinkTo(deployments.bytes() + target - bytes());
         store.shrinkTo(store.bytes() + target - bytes(), eviction, nowMillis);
     }
@@ -241,6 +259,16 @@ final class AppSignals {
 
     synchronized void compare(Map<String, ComparisonSide> sides) {
         store.compare(sides);
+    }
+
+    /** Returns when an instance last sent metrics or log lines; 0 if none has. */
+    long reportedMillis() {
+        return reportedMillis;
+    }
+
+    synchronized <T> T readTraffic(long nowMillis, Function<TrafficLog, T> reader) {
+        traffic.advanceTo(store.steps().at(nowMillis));
+        return reader.apply(traffic);
     }
 
     long heardMillis() {
@@ -267,6 +295,7 @@ final class AppSignals {
     synchronized void nameRequests(@Nullable RequestMetric metric) {
         if (Objects.equals(requests, metric)) return;
         requests = metric;
+        recorder.nameRequests(metric);
         store.nameRequests(metric, GuardMetrics.listRequestShapes(metric));
         applyInterests();
     }

@@ -208,6 +208,11 @@ public final class LeaderSignalStore {
         return List.copyOf(applications.keySet());
     }
 
+    /** Returns the applications that have connected instances. */
+    List<SignalScope> listConnected() {
+        return roster.scopes();
+    }
+
     AppSignals application(SignalScope scope) {
         AppSignals signals = applications.get(scope);
         return signals == null ? new AppSignals(scope, steps, since.get()) : signals;

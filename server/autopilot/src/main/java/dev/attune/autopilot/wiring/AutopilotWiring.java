@@ -8,6 +8,7 @@ import dev.attune.autopilot.prometheus.ExternalQueryPoller;
 import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.scrape.Scraper;
 import dev.attune.autopilot.signals.DroppedMetrics;
+import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.LogLineRoutes;
 import dev.attune.autopilot.signals.SessionSignalSink;
 import dev.attune.autopilot.signals.SignalNode;
@@ -29,6 +30,7 @@ import dev.attune.services.autopilot.Decisions;
 import dev.attune.services.autopilot.InstanceMetricSink;
 import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.autopilot.Proposals;
+import dev.attune.services.autopilot.TrafficSource;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.problems.ProblemSource;
@@ -91,6 +93,11 @@ final class AutopilotWiring implements Autopilot {
     @Override
     public ProblemSource droppedMetrics() {
         return new DroppedMetrics(signals.signals());
+    }
+
+    @Override
+    public TrafficSource traffic() {
+        return new LeaderTraffic(signals.signals());
     }
 
     @Override

@@ -351,7 +351,7 @@ public final class AttuneNode implements AutoCloseable {
                 createAutopilot(new AutopilotProvider.Sources(core.keyspace(), files, policies, directory, connected));
         RolloutParts rollouts = services.createRollouts(directory, autopilot.guardCheck());
         Autopilot.Engine tuning = autopilot.createEngine(rollouts);
-        ChangeService changes = services.mount(table, leader, directory, rollouts, tuning);
+        ChangeService changes = services.mount(table, leader, directory, rollouts, tuning, autopilot.traffic());
         rollouts.mount(table);
         problems.shared()
                 .add(

@@ -4,6 +4,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenProblems;
+import dev.attune.services.bake.OpenHarm;
 import dev.attune.services.changes.HeldSchedules;
 import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.LaggingInstances;
@@ -52,6 +53,7 @@ final class ProblemWiring {
         local.add("handshakes", upgrades);
         local.add("restarts", new OverdueRestarts(instances));
         shared.add("channels", new FailingChannels(store));
+        shared.add("bake times", new OpenHarm(store));
         shared.add("schedules", new HeldSchedules(store));
         MemberProblems members = new MemberProblems(core, transport, local, clock);
         monitor = new ProblemMonitor(

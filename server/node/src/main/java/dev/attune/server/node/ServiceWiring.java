@@ -11,6 +11,7 @@ import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditLog;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.autopilot.Autopilot;
+import dev.attune.services.autopilot.TrafficSource;
 import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.SecretRoutes;
@@ -53,6 +54,9 @@ import dev.attune.services.subscribe.SseRoutes;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.workflows.apply.ApplyRoutes;
 import dev.attune.workflows.apply.ApplyService;
+import dev.attune.workflows.bake.BakeRunner;
+import dev.attune.workflows.bake.HarmRoutes;
+import dev.attune.workflows.bake.HarmService;
 import dev.attune.workflows.bulk.BulkFileRoutes;
 import dev.attune.workflows.bulk.BulkFileService;
 import dev.attune.workflows.catalog.CatalogRoutes;
@@ -63,6 +67,7 @@ import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.history.UndoRoutes;
 import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteFeed;
 import dev.attune.workflows.history.WriteHistoryRoutes;
 import dev.attune.workflows.history.WriteLabels;
 import dev.attune.workflows.overview.AbandonedReleases;
@@ -125,7 +130,8 @@ final class ServiceWiring {
             LeaderTasks leader,
             InstanceDirectory instances,
             RolloutParts rollouts,
-            Autopilot.Engine tuning) {
+            Autopilot.Engine tuning,
+            TrafficSource traffic) {
         InstanceService fleet = new InstanceService(instances, files);
         CrashService crashes = new CrashService(reads, clock);
         new InstanceRoutes(fleet, new StartFailureService(reads, instances.local(), clock), crashes).mount(table);
@@ -176,18 +182,25 @@ final class ServiceWiring {
                 tuning.proposals(),
                 core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);
-        mountAuditLog(table, leader, changes, rollouts);
+        mountAuditLog(table, leader, changes, rollouts, traffic);
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
         new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
         return changes;
     }
 
     /** Mounts the routes that read the audit log, and starts its background tasks. */
-    private void mountAuditLog(RouteTable table, LeaderTasks leader, ChangeService changes, RolloutParts rollouts) {
+    private void mountAuditLog(
+            RouteTable table, LeaderTasks leader, ChangeService changes, RolloutParts rollouts, TrafficSource traffic) {
         AuditIndex index = WriteLabels.createIndex();
         WritePipeline pipeline = fileServices.pipeline();
-        new WriteHistoryRoutes(new HistoryService(reads, pipeline.rolloutIndex(), index)).mount(table);
-        new UndoRoutes(new UndoService(reads, pipeline, changes, rollouts.rollouts(), audit, index)).mount(table);
+        new WriteHistoryRoutes(new HistoryService(reads, pipeline.rolloutIndex(), index, clock)).mount(table);
+        UndoService undo = new UndoService(reads, pipeline, changes, rollouts.rollouts(), audit, index);
+        new UndoRoutes(undo).mount(table);
+        new HarmRoutes(new HarmService(reads)).mount(table);
+        leader.every(
+                1,
+                "bake-time",
+                new BakeRunner(reads, traffic, new WriteFeed(pipeline.rolloutIndex()), undo, clock)::runRound);
         AuditTrail trail = new AuditTrail(reads, audit, index);
         new AuditRoutes(trail).mount(table);
         leader.every(1, "audit-sealing", trail::seal);

@@ -14,6 +14,7 @@ import dev.attune.http.RequestWarnings;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -122,6 +123,7 @@ public final class AuditTrail {
         List<Operation> writes = new ArrayList<>(List.of(
                 new Operation.Delete(ChainPage.before(last + 1), false),
                 new Operation.Delete(WriteResult.before(link.revision()), false),
+                new Operation.Delete(BakeRecord.before(link.revision()), false),
                 new Operation.Delete(RollbackRecord.between(0, link.record().timeMillis() + 1), false),
                 Operation.Put.of(AuditLink.Head.removedKey(), new AuditLink.Head(last, link.hash()).encode())));
         for (StoredLink each : found)

@@ -17,6 +17,9 @@ public interface Autopilot {
     /** Returns the check for applications whose series this node has dropped. */
     ProblemSource droppedMetrics();
 
+    /** Returns the data of the bake time. */
+    TrafficSource traffic();
+
     /** Sets the servers that run the PromQL of guards and policies, by environment. */
     void usePrometheus(Map<String, PrometheusServer> servers);
 

@@ -18,7 +18,8 @@ public record DatedProblem(OpenProblem problem, long sinceMillis) {
 
     /** Returns whether it has lasted long enough for an alert and an event. Advice never has. */
     boolean isLasting(long nowMillis) {
-        return problem.finding().severity() == Finding.Severity.PROBLEM && nowMillis - sinceMillis >= GRACE_MILLIS;
+        return problem.finding().severity() == Finding.Severity.PROBLEM
+                && (problem.isHarm() || nowMillis - sinceMillis >= GRACE_MILLIS);
     }
 
     Bytes key() {

@@ -34,12 +34,13 @@ public final class ProblemService {
             Finding finding = problem.finding();
             String since = ApiValues.time(each.sinceMillis());
             if (problem.scope().isVisibleTo(caller))
-                entries.add(ProblemList.Entry.of(finding, since, allCount || problem.countsAtEveryLevel())
+                entries.add(ProblemList.Entry.of(
+                                finding, since, !problem.isHarm() && (allCount || problem.countsAtEveryLevel()))
                         .withScope(
                                 problem.scope().environment(), problem.scope().applications()));
             // This caller can read the code in the metrics, and may be following its alert.
             else if (includesNodes && finding.severity() == Finding.Severity.PROBLEM && hiddenCodes.add(finding.code()))
-                entries.add(ProblemList.Entry.of(describeHidden(finding.code()), since, allCount));
+                entries.add(ProblemList.Entry.of(describeHidden(finding.code()), since, !problem.isHarm() && allCount));
         }
         return new ProblemList(includesNodes, entries);
     }

@@ -3,9 +3,9 @@ package dev.attune.services.rollouts;
 import dev.attune.api.health.Finding;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.StepCause;
+import dev.attune.services.notify.event.WaitingRollout;
 import dev.attune.services.problems.FirstSeen;
 import dev.attune.services.problems.OpenProblem;
-import dev.attune.services.problems.ProblemScope;
 import dev.attune.services.problems.ProblemSource;
 import java.time.Duration;
 import java.util.List;
@@ -37,20 +37,6 @@ public final class PausedRollouts implements ProblemSource {
         String address = rollout.environment() + "/" + rollout.number();
         boolean byPerson = rollout.cause() == StepCause.PAUSED_BY_COMMAND;
         boolean watched = byPerson && nowMillis - paused.note(address, nowMillis) < FORGOTTEN_MILLIS;
-        List<String> applications = rollout.plan().files().stream()
-                .map(each -> each.file().application())
-                .distinct()
-                .toList();
-        // After a colon, a reason quotes an instance or a person.
-        String reason = rollout.reason().split(": ", 2)[0];
-        return new OpenProblem(
-                new ProblemScope(rollout.environment(), applications, false),
-                new Finding(
-                        watched ? Finding.Severity.ADVICE : Finding.Severity.PROBLEM,
-                        "rollout-paused",
-                        address,
-                        "Rollout " + address + " waits for a person: " + reason,
-                        "Continue or abort it. For details: attune rollout show " + rollout.environment() + " "
-                                + rollout.number()));
+        return WaitingRollout.describe(rollout, watched ? Finding.Severity.ADVICE : Finding.Severity.PROBLEM);
     }
 }

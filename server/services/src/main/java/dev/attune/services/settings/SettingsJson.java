@@ -7,6 +7,7 @@ import dev.attune.api.settings.EnvironmentSettingsRequest;
 import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.api.settings.FileSettingsRequest;
 import dev.attune.api.settings.FileSettingsResponse;
+import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
@@ -49,6 +50,7 @@ public final class SettingsJson {
                         budgets.changesPerHour(), budgets.applicationChangesPerHour(), budgets.changesInProgress());
         DeliveryDefaults delivery = settings.delivery();
         WriteStrategy strategy = delivery.strategy();
+        BakeSettings bake = settings.bakeOrDefault();
         return new EnvironmentSettingsResponse(
                 settings.approvals(),
                 freezes,
@@ -59,7 +61,9 @@ public final class SettingsJson {
                 strategy == null ? null : strategy.word(),
                 delivery.voteSeconds() == DeliveryDefaults.DEFAULT.voteSeconds() ? null : delivery.voteSeconds(),
                 ApiValues.emptyToNull(settings.emergencyPolicies()),
-                settings.applicationApprovals().isEmpty() ? null : settings.applicationApprovals());
+                settings.applicationApprovals().isEmpty() ? null : settings.applicationApprovals(),
+                bake.seconds() == BakeSettings.DEFAULT.seconds() ? null : bake.seconds(),
+                bake.undo() ? true : null);
     }
 
     /** Keeps the current value of the settings that an older client does not know and so does not send. */
@@ -73,7 +77,7 @@ public final class SettingsJson {
                 Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
-    /** Keeps the current approvals of applications if the body has none, because an older client does not send them. */
+    /** Keeps the approvals of applications and the settings of the bake time if the body has none, because an older client does not send them. */
     public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body, EnvironmentSettings current) {
         return new EnvironmentSettings(
                 requireNonNullElse(body.approvals(), 0),
@@ -88,7 +92,12 @@ public final class SettingsJson {
                         body.strategy() == null ? null : WriteStrategy.parse(body.strategy()),
                         requireNonNullElse(body.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds())),
                 toPolicyNames(ApiValues.orEmpty(body.emergencyPolicies())),
-                requireNonNullElse(body.applicationApprovals(), current.applicationApprovals()));
+                requireNonNullElse(body.applicationApprovals(), current.applicationApprovals()),
+                new BakeSettings(
+                        requireNonNullElse(
+                                body.bakeSeconds(), current.bakeOrDefault().seconds()),
+                        requireNonNullElse(
+                                body.bakeUndo(), current.bakeOrDefault().undo())));
     }
 
     private static List<String> toPolicyNames(List<String> names) {

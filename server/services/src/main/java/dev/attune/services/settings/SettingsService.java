@@ -182,7 +182,11 @@ public final class SettingsService {
                         + (settings.emergencyPolicies().isEmpty()
                                 ? ""
                                 : " emergencyPolicies="
-                                        + settings.emergencyPolicies().size()));
+                                        + settings.emergencyPolicies().size())
+                        + (settings.bake() == null
+                                ? ""
+                                : " bakeSeconds=" + settings.bake().seconds() + " bakeUndo="
+                                        + settings.bake().undo()));
     }
 
     /** Returns the compares that hold while the gate's decision does. */

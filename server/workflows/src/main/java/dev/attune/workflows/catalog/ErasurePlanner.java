@@ -44,6 +44,7 @@ final class ErasurePlanner {
             "alerts",
             "apply/file",
             "emergency",
+            "harm",
             "launch-crash",
             "launch-failure",
             "launch-success",

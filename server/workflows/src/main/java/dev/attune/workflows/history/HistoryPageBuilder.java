@@ -3,6 +3,7 @@ package dev.attune.workflows.history;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
+import dev.attune.api.overview.BakeInfo;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
@@ -10,11 +11,14 @@ import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.change.Change;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.imports.UnreadableImports;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.tuning.bake.BakeVerdict;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +31,13 @@ import java.util.stream.Collectors;
 /** Selects the writes of one page for one caller, and folds tuning steps. Not thread-safe; blocks. */
 final class HistoryPageBuilder {
     private static final int FILES_MAX = 20;
+    private static final int BAKE_RESULTS_MAX = 200;
 
     private final StoreView view;
     private final FilePermissions permissions;
     private final HistoryQuery query;
     private final WriteResultReader results;
+    private final long nowMillis;
     private final Set<Coordinate> imported;
     private final List<Row> rows = new ArrayList<>();
     // For each file, the position of the row into which its next older tuning step is folded.
@@ -50,7 +56,13 @@ final class HistoryPageBuilder {
         }
     }
 
-    HistoryPageBuilder(StoreView view, FilePermissions permissions, HistoryQuery query, WriteResultReader results) {
+    HistoryPageBuilder(
+            StoreView view,
+            FilePermissions permissions,
+            HistoryQuery query,
+            WriteResultReader results,
+            long nowMillis) {
+        this.nowMillis = nowMillis;
         this.view = view;
         this.permissions = permissions;
         this.query = query;
@@ -214,7 +226,19 @@ final class HistoryPageBuilder {
                 toResponse(row.result, write.files().get(0).action()),
                 row.result.outcome() == Outcome.RELEASED
                         ? write.findMoves(view).flatMap(undone::find).orElse(null)
-                        : null);
+                        : null,
+                ApiValues.emptyToNull(readBake(write)));
+    }
+
+    private List<BakeInfo> readBake(AuditedWrite write) {
+        return view.range(BakeRecord.range(write.revision())).stream()
+                .map(BakeRecord::decode)
+                .filter(each -> permissions.allowsAll(Verb.READ, query.environment(), each.application()))
+                .filter(each -> !followsImports() || query.application().equals(each.application()))
+                .sorted(Comparator.comparing(each -> each.verdict().result() != BakeVerdict.Result.WORSE))
+                .limit(BAKE_RESULTS_MAX)
+                .map(each -> each.toInfo(nowMillis))
+                .toList();
     }
 
     private static HistoryPage.Result toResponse(WriteResult result, Action action) {

@@ -11,6 +11,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.RolloutIndexCache;
+import java.time.Clock;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -26,11 +27,13 @@ public final class HistoryService {
     private final KeyspaceClient store;
     private final RolloutIndexCache rollouts;
     private final AuditIndex index;
+    private final Clock clock;
 
-    public HistoryService(KeyspaceClient store, RolloutIndexCache rollouts, AuditIndex index) {
+    public HistoryService(KeyspaceClient store, RolloutIndexCache rollouts, AuditIndex index, Clock clock) {
         this.store = store;
         this.rollouts = rollouts;
         this.index = index;
+        this.clock = clock;
     }
 
     /** Returns a page of writes, with the files that the caller may read. */
@@ -41,7 +44,7 @@ public final class HistoryService {
 
     private HistoryPage readPage(StoreView view, Principal caller, HistoryQuery query) {
         WriteResultReader results = new WriteResultReader(store, rollouts, view, query.environment());
-        HistoryPageBuilder page = new HistoryPageBuilder(view, caller.rights(), query, results);
+        HistoryPageBuilder page = new HistoryPageBuilder(view, caller.rights(), query, results, clock.millis());
         AuditScanner log = new AuditScanner(
                         view,
                         query.beforeRevision(),

@@ -49,7 +49,7 @@ final class HistoryServiceTest {
     private final WritePipeline pipeline =
             FileServices.create(keyspace, Clock.systemUTC()).pipeline();
     private final AuditIndex index = WriteLabels.createIndex();
-    private final HistoryService history = new HistoryService(store, pipeline.rolloutIndex(), index);
+    private final HistoryService history = new HistoryService(store, pipeline.rolloutIndex(), index, Clock.systemUTC());
 
     @AfterEach
     void close() {
@@ -154,8 +154,9 @@ final class HistoryServiceTest {
         run(List.of(
                 new WriteResult(WriteResult.Outcome.RELEASED, 1, 1, "", "", nameApplications(360)).store(revision)));
 
-        for (HistoryService each :
-                List.of(history, new HistoryService(store, pipeline.rolloutIndex(), WriteLabels.createIndex()))) {
+        for (HistoryService each : List.of(
+                history,
+                new HistoryService(store, pipeline.rolloutIndex(), WriteLabels.createIndex(), Clock.systemUTC()))) {
             assertThat(listOf(each, "app359").get(0).result().importers()).hasSize(360);
             assertThat(listOf(each, "app360")).isEmpty();
         }

@@ -106,7 +106,7 @@ final class InMemoryNode {
                 audit,
                 (environment, applications, guards) -> {});
 
-        history = new HistoryService(store, files.pipeline().rolloutIndex(), auditIndex);
+        history = new HistoryService(store, files.pipeline().rolloutIndex(), auditIndex, clock);
         policy = new SteppedPolicy(
                 millis,
                 files.publisher(),

@@ -295,7 +295,9 @@ public final class SettingsCommands {
                             : ApiValues.emptyToNull(emergencyPolicies.stream()
                                     .filter(each -> !each.isEmpty())
                                     .toList()),
-                    updateApprovals(old.applicationApprovals()));
+                    updateApprovals(old.applicationApprovals()),
+                    null,
+                    null);
         }
 
         private @Nullable Map<String, Integer> updateApprovals(@Nullable Map<String, Integer> old) {

@@ -471,7 +471,7 @@ class TuningHostTest {
         policy(FLAG_POLICY);
         var freeze = new EnvironmentSettings.Freeze(0, Long.MAX_VALUE, "sale");
         var rules = new EnvironmentSettings(
-                1, List.of(freeze), 0, 0, TuningBudgets.DEFAULT, false, null, List.of(granted), null);
+                1, List.of(freeze), 0, 0, TuningBudgets.DEFAULT, false, null, List.of(granted), null, null);
         Futures.await(bed.keyspace.write(
                 new Command.Mutate(null, Operation.Put.of(EnvironmentSettings.key("prod"), rules.encode()))));
 

@@ -22,6 +22,7 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.rules.RolloutReasons;
+import dev.attune.services.bake.HarmReport;
 import dev.attune.services.notify.event.Notification.ReleasedFile;
 import dev.attune.services.problems.DatedProblem;
 import dev.attune.services.problems.OpenProblem;
@@ -33,6 +34,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +46,7 @@ public final class EventExtractor {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventExtractor.class);
     private static final Pattern SOURCE = Pattern.compile(
-            "\\x00(?:change/|instance/|launch-(?:failure|crash)/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|problem/|rollout/).*");
+            "\\x00(?:change/|harm/|instance/|launch-(?:failure|crash)/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|problem/|rollout/).*");
     private static final int NAMES_SHOWN = 5;
     private static final long CRASH_LOOP_MILLIS = 3_600_000;
 
@@ -87,6 +89,7 @@ public final class EventExtractor {
                 readPointer(FileKeys.parse(put.key()).file(), Pointer.decode(put), previous.map(Pointer::decode));
             case "change" ->
                 readChange(path[1], Change.decode(put.value()), previous.map(each -> Change.decode(each.value())));
+            case "harm" -> readHarm(HarmReport.decode(put));
             case "instance" -> readInstance(InstanceRecord.decode(put.value()));
             case "launch-failure" ->
                 readStartFailure(
@@ -238,6 +241,10 @@ public final class EventExtractor {
     private void readRollout(KeyValue put, Optional<KeyValue> previous) {
         if (!(RolloutKeys.parse(put.key()).orElse(null) instanceof RolloutKeys.Address.OfRecord)) return;
         RolloutRecord rollout = RolloutRecordCodec.decodeRecord(put.value());
+        if (WaitingRollout.isUnattended(rollout)
+                && previous.filter(
+                                before -> WaitingRollout.isUnattended(RolloutRecordCodec.decodeRecord(before.value())))
+                        .isEmpty()) addWaiting(rollout);
         if (!rollout.phase().isEnd() || rollout.isCompletedWrite()) return;
         if (previous.filter(before ->
                         RolloutRecordCodec.decodeRecord(before.value()).phase().isEnd())
@@ -259,6 +266,30 @@ public final class EventExtractor {
         Notification notification = create(EventType.ROLLOUT_ENDED, scope, summary, labels);
         found.add(new Occurrence.RolloutEnded(
                 notification.withMessage(RolloutReasons.withoutInstanceText(rollout.reason())), rollout));
+    }
+
+    private void addWaiting(RolloutRecord rollout) {
+        OpenProblem problem = WaitingRollout.describe(rollout, Finding.Severity.PROBLEM);
+        Scope scope = new Scope(rollout.environment(), problem.scope().applications(), List.of());
+        Map<String, String> labels =
+                Map.of("author", rollout.plan().author(), "rollout", Long.toString(rollout.number()));
+        found.add(new Occurrence.Plain(
+                create(EventType.ROLLOUT_WAITING, scope, problem.finding().what(), labels)
+                        .withMessage(problem.finding().next())));
+    }
+
+    private void readHarm(HarmReport report) {
+        if (!report.announced()) return;
+        Scope scope = new Scope(report.environment(), List.of(report.application()), List.of());
+        String writes = report.suspects().stream()
+                .map(each -> Long.toString(each.write()))
+                .collect(Collectors.joining(","));
+        found.add(new Occurrence.Plain(create(
+                        EventType.HARM,
+                        scope,
+                        report.describe(),
+                        Map.of("state", report.state().word(), "writes", writes))
+                .withMessage(report.advise())));
     }
 
     private void addAlert(String environment, String application, String policy, String kind, String message) {

@@ -30,6 +30,10 @@ public enum EventType {
     START_FAILED,
     /** Most instances of an application died soon after a release. */
     INSTANCES_DIED,
+    /** An application is worse since a write, has recovered, or has not recovered after an undo. */
+    HARM,
+    /** A rollout has paused, and waits for a person. */
+    ROLLOUT_WAITING,
     /** A policy raised a {@link TuningAlert}. */
     TUNING_ALERT,
     /** A problem has lasted for two minutes. A channel gets this event only if it names it. */

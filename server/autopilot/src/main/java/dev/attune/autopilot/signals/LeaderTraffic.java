@@ -1,0 +1,67 @@
+package dev.attune.autopilot.signals;
+
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.tuning.bake.TrafficLog;
+import dev.attune.tuning.signal.Steps;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Gives the bake time the traffic in the leader's store. Thread-safe. */
+public final class LeaderTraffic implements TrafficSource {
+    // Senders commonly report once a minute or more often.
+    private static final int SILENT_STEPS_MAX = 9;
+
+    private final LeaderSignalStore signals;
+
+    public LeaderTraffic(LeaderSignalStore signals) {
+        this.signals = signals;
+    }
+
+    @Override
+    public Steps steps() {
+        return signals.steps();
+    }
+
+    @Override
+    public long sinceMillis() {
+        return signals.sinceMillis();
+    }
+
+    @Override
+    public List<InstanceScope> listReporting(long nowMillis) {
+        return signals.applications().stream()
+                .filter(each ->
+                        signals.application(each).reportedMillis() > nowMillis - steps().times(SILENT_STEPS_MAX))
+                .map(LeaderTraffic::toApplication)
+                .toList();
+    }
+
+    @Override
+    public List<InstanceScope> listConnected() {
+        return signals.listConnected().stream()
+                .map(LeaderTraffic::toApplication)
+                .toList();
+    }
+
+    @Override
+    public <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader) {
+        SignalScope scope = toScope(application);
+        if (signals.sinceMillis(scope) == Long.MAX_VALUE) return reader.apply(new TrafficLog(steps().at(nowMillis)));
+        return signals.application(scope).readTraffic(nowMillis, reader);
+    }
+
+    @Override
+    public Optional<String> findDeployment(InstanceScope application, long sinceMillis) {
+        return signals.deployedSince(toScope(application), sinceMillis);
+    }
+
+    private static InstanceScope toApplication(SignalScope scope) {
+        return new InstanceScope(scope.environment(), scope.application());
+    }
+
+    private static SignalScope toScope(InstanceScope application) {
+        return new SignalScope(application.environment(), application.application());
+    }
+}

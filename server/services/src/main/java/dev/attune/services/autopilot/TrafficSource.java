@@ -1,0 +1,28 @@
+package dev.attune.services.autopilot;
+
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.tuning.bake.TrafficLog;
+import dev.attune.tuning.signal.Steps;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The recent traffic of the applications, as the leader has it. Thread-safe. A call can wait for a query of the application's metrics. */
+public interface TrafficSource {
+    Steps steps();
+
+    /** Returns since when this node has led without interruption, in epoch milliseconds; {@link Long#MAX_VALUE} if it does not lead. */
+    long sinceMillis();
+
+    /** Returns the applications that have reported metrics or log lines recently. */
+    List<InstanceScope> listReporting(long nowMillis);
+
+    /** Returns the applications that have connected instances. */
+    List<InstanceScope> listConnected();
+
+    /** Runs a function on an application's log, which is empty if it has reported nothing. The function must not block, or retain the log. */
+    <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader);
+
+    /** Returns the description of the application's first deployment at or after a time. */
+    Optional<String> findDeployment(InstanceScope application, long sinceMillis);
+}

@@ -1,0 +1,90 @@
+package dev.attune.workflows.bake;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Role;
+import dev.attune.config.audit.WriteRecord;
+import dev.attune.config.audit.WriteResult;
+import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.AttuneException;
+import dev.attune.services.changes.WriteUndoer;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.tuning.bake.Harm;
+import dev.attune.workflows.history.TracedWrite;
+import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteSelector;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Undoes a write after which an application is clearly worse, as a person would, and only if nothing speaks against it. Thread-safe; blocks. */
+final class AutomaticUndo {
+    /** No user or token can have a name with a colon. */
+    static final String AUTHOR = "attune:bake-time";
+
+    private static final Logger LOG = LoggerFactory.getLogger(AutomaticUndo.class);
+    private static final Principal CALLER = new Principal(AUTHOR, Optional.of(Role.ADMIN), "");
+
+    private final UndoService service;
+
+    AutomaticUndo(UndoService service) {
+        this.service = service;
+    }
+
+    /** Returns why the suspects of some harm must not be undone automatically. */
+    static Optional<String> findObjection(StoreView view, Harm harm, List<TracedWrite> suspects, boolean deployed) {
+        if (suspects.size() != 1) return Optional.of("several writes came before the harm");
+        TracedWrite write = suspects.get(0);
+        if (!harm.sure()) return Optional.of("this signal is not sure enough");
+        if (deployed) return Optional.of("a deployment may be the cause");
+        if (write.isUndo(view)) return Optional.of("the write is itself an undo");
+        if (write.isEmergency()) return Optional.of("the write is an emergency release");
+        if (write.readResult(view).outcome() != WriteResult.Outcome.RELEASED)
+            return Optional.of("the write is still in progress");
+        if (!isUndoable(write)) return Optional.of("the write is a restart or a canary rule");
+        if (write.mayChangeSecret(view)) return Optional.of("the write changed a secret");
+        return Optional.empty();
+    }
+
+    static boolean isUndoable(TracedWrite write) {
+        return write.files().stream()
+                .anyMatch(each -> each.action() != WriteRecord.Action.RESTART && !changesRule(each));
+    }
+
+    private static boolean changesRule(WriteRecord.Edit edit) {
+        return edit.rule() != null && edit.action() != WriteRecord.Action.CANARY_RELEASE;
+    }
+
+    /** Returns the command with which a person undoes a write; empty if there is none. */
+    static String toCommand(TracedWrite write) {
+        if (isUndoable(write)) return "attune rollback " + write.environment() + " --write " + write.revision();
+        WriteRecord.Edit edit = write.files().get(0);
+        return changesRule(edit) && edit.action() != WriteRecord.Action.CANARY_DROP
+                ? "attune canary drop " + edit.file() + " " + edit.rule()
+                : "";
+    }
+
+    /** Undoes a write without a vote, because harmed instances may not respond. Returns why that failed. */
+    Optional<String> run(TracedWrite write, String reason) {
+        var options = new WriteUndoer.Options(
+                "Undo write " + write.revision() + ": " + reason, false, WriteStrategy.IMMEDIATE);
+        try {
+            service.release(CALLER, write.environment(), new WriteSelector.AtRevision(write.revision()), options);
+            return Optional.empty();
+        } catch (AttuneException e) {
+            LOG.warn(
+                    "event=automatic-undo-failed environment={} write={} code={}",
+                    write.environment(),
+                    write.revision(),
+                    e.code());
+            // The message may quote a value.
+            return Optional.of(
+                    switch (e.code()) {
+                        case CONFLICT -> "a later write changed the same keys";
+                        case FAILED_PRECONDITION ->
+                            "a rule of the environment, such as an approval or a freeze, refused it";
+                        default -> "it failed with " + e.code();
+                    });
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package dev.attune.workflows.history;
+
+import dev.attune.api.ApiValues;
+import dev.attune.api.files.DiffResponse;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.audit.WriteRecord.Action;
+import dev.attune.config.audit.WriteRecord.Edit;
+import dev.attune.config.audit.WriteResult;
+import dev.attune.config.change.Change;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.StoredRelease;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import dev.attune.services.changes.UndoneWrites;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.secrets.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A write that a {@link WriteFeed} has found, with what the history knows of it. Each method reads a view. Immutable. */
+public final class TracedWrite {
+    private final String environment;
+    private final AuditedWrite write;
+    private final RolloutIndexCache rollouts;
+
+    TracedWrite(String environment, AuditedWrite write, RolloutIndexCache rollouts) {
+        this.environment = environment;
+        this.write = write;
+        this.rollouts = rollouts;
+    }
+
+    public String environment() {
+        return environment;
+    }
+
+    public long revision() {
+        return write.revision();
+    }
+
+    /** Returns the time of its commit, in epoch milliseconds. */
+    public long timeMillis() {
+        return write.timeMillis();
+    }
+
+    public List<Edit> files() {
+        return write.files();
+    }
+
+    public boolean isEmergency() {
+        return write.emergency();
+    }
+
+    /** Returns the author of its change request, or else its caller. */
+    public String readAuthor(StoreView view) {
+        return AuditedWrite.readChange(view, environment, write.change())
+                .map(Change::author)
+                .orElse(write.who());
+    }
+
+    public boolean isUndo(StoreView view) {
+        return write.isRollback(view);
+    }
+
+    public WriteResult readResult(StoreView view) {
+        return new WriteResultReader(view.store(), rollouts, view, environment).read(write);
+    }
+
+    /** Returns the keys that it changed in the selected files. A file without known keys stands for them. */
+    public List<String> listKeys(StoreView view, Predicate<Coordinate> selected) {
+        EditComparison comparison = new EditComparison(view, "");
+        List<String> names = new ArrayList<>();
+        for (Edit edit : complete(view).files()) {
+            if (!selected.test(edit.file()) || edit.action() == Action.RESTART) continue;
+            List<DiffResponse.Key> keys = comparison.isFull()
+                    ? List.of()
+                    : comparison
+                            .describe(edit)
+                            .map(each -> ApiValues.orEmpty(each.keys()))
+                            .orElse(List.of());
+            keys.forEach(each -> names.add(each.key()));
+            if (keys.isEmpty()) names.add(edit.file().file());
+        }
+        return names.stream().distinct().toList();
+    }
+
+    /** Returns whether it adds, replaces or removes a secret, or whether that is not known. */
+    public boolean mayChangeSecret(StoreView view) {
+        return complete(view).files().stream()
+                .anyMatch(each -> each.before() == AuditTargets.UNKNOWN
+                        || !listSecrets(view, each.file(), each.before())
+                                .equals(listSecrets(view, each.file(), each.after())));
+    }
+
+    private static List<String> listSecrets(StoreView view, Coordinate file, long release) {
+        if (release <= 0) return List.of();
+        return view.get(FileKeys.release(file, release)).map(StoredRelease::decode).stream()
+                .flatMap(each -> Stream.concat(
+                        Stream.of(TextFile.shown(each.release().text())), each.bindings().values().stream()))
+                .flatMap(each -> Secrets.tokens(each).stream())
+                .sorted()
+                .toList();
+    }
+
+    /** Returns who has undone it. */
+    public Optional<String> findUndoer(StoreView view) {
+        return complete(view)
+                .findMoves(view)
+                .flatMap(new UndoneWrites(view.store(), rollouts, view, environment, write.timeMillis())::find)
+                .map(HistoryPage.Undo::by);
+    }
+
+    private AuditedWrite complete(StoreView view) {
+        return write.withFiles(write.files().stream()
+                .map(each -> EditComparison.complete(view, each, write.revision()))
+                .toList());
+    }
+}

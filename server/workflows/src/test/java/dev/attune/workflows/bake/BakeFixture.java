@@ -1,0 +1,261 @@
+package dev.attune.workflows.bake;
+
+import dev.attune.access.Principal;
+import dev.attune.api.ApiValues;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.settings.BakeSettings;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Event;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditIndex;
+import dev.attune.services.audit.AuditTrail;
+import dev.attune.services.auth.Callers;
+import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.bake.HarmReport;
+import dev.attune.services.bake.OpenHarm;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.changes.WriteUndoer;
+import dev.attune.services.imports.ImportGraph;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.notify.event.EventExtractor;
+import dev.attune.services.notify.event.Notification;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.policies.InstanceReader;
+import dev.attune.services.policies.PolicyTexts;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.publish.PublishService;
+import dev.attune.services.publish.WriteOptions;
+import dev.attune.services.rollouts.GuardCheck;
+import dev.attune.services.rollouts.RolloutNode;
+import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.secrets.SecretKeys;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsService;
+import dev.attune.tuning.bake.TrafficLog;
+import dev.attune.tuning.signal.Steps;
+import dev.attune.tuning.traffic.Responses;
+import dev.attune.workflows.history.HistoryQuery;
+import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteFeed;
+import dev.attune.workflows.history.WriteLabels;
+import dev.attune.workflows.history.WriteSelector;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+
+/** A leader in virtual time, whose applications have three instances and behave as their keys say. Not thread-safe. */
+final class BakeFixture implements TrafficSource, AutoCloseable {
+    static final Principal ADA = Callers.administrator("ada");
+    static final Principal BO = Callers.administrator("bo");
+    static final Coordinate ORDERS = new Coordinate("prod", "orders", "default", "a.properties");
+    static final WriteOptions WHY = WriteOptions.because("");
+
+    /** Instances whose requests hang, whatever their keys are. */
+    final Set<String> stuck = new HashSet<>();
+
+    final Set<String> reporting = new LinkedHashSet<>(List.of("orders"));
+    final List<Notification> events = new ArrayList<>();
+    boolean databaseDown;
+    boolean connected = true;
+    String instancePrefix = "i";
+    Optional<String> deployment = Optional.empty();
+
+    private Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
+    private final StoreKeyspace keyspace = new StoreKeyspace();
+    final KeyspaceClient store = new KeyspaceClient(keyspace);
+    private final Audit audit = new Audit(clock);
+    private final AuditTrail trail = new AuditTrail(store, audit);
+    private final AuditIndex index = WriteLabels.createIndex();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    final FileServices services;
+    final PublishService files;
+    final SettingsService settings = new SettingsService(store, audit);
+    final UndoService undo;
+
+    private final Map<String, TrafficLog> logs = new HashMap<>();
+    private final BakeRunner runner;
+    private long leadingSinceMillis = clock.millis();
+    private long announcedRevision;
+
+    BakeFixture(Path directory) throws IOException {
+        Path keys = Files.writeString(
+                directory.resolve("keys"), "k1 " + Base64.getEncoder().encodeToString(new byte[32]));
+        Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
+        services = FileServices.create(
+                keyspace, clock, new Secrets(SecretKeys.read(keys)), new PolicyTexts(), InstanceReader.NONE);
+        files = services.publisher();
+        WritePipeline pipeline = services.pipeline();
+        var rollouts = new RolloutParts(
+                new RolloutNode.Dependencies(keyspace, Runnable::run, timer, () -> false, clock, MemoryBudget.ofHeap()),
+                pipeline,
+                services.reader(),
+                InstanceDirectory.ofSingleNode(keyspace, clock),
+                audit,
+                GuardCheck.NONE);
+        undo = new UndoService(
+                store,
+                pipeline,
+                new ChangeService(store, pipeline, rollouts.service(), audit, clock),
+                rollouts.rollouts(),
+                audit,
+                index);
+        runner = new BakeRunner(store, this, new WriteFeed(pipeline.rolloutIndex()), undo, clock);
+        files.publish(ADA, ORDERS, Bytes.utf8("status=200\nother=1\n"), WHY);
+    }
+
+    void setBake(BakeSettings bake) {
+        settings.put(ADA, "prod", new EnvironmentSettings(0, null, 0, 0, null, false, null, null, null, bake));
+    }
+
+    long set(Principal author, String key, String value) {
+        return files.set(author, ORDERS, key, value, WHY).revision();
+    }
+
+    void undo(Principal author, long write) {
+        undo.release(author, "prod", new WriteSelector.AtRevision(write), new WriteUndoer.Options("", false, null));
+    }
+
+    /** Loses the metrics, as a new leader does. */
+    void changeLeader() {
+        logs.clear();
+        leadingSinceMillis = clock.millis();
+    }
+
+    void pass(int seconds) {
+        for (int passed = 0; passed < seconds; passed += 5) {
+            trail.seal();
+            runner.runRound();
+            collectEvents();
+            if (now.getEpochSecond() % 10 == 5) reporting.forEach(this::report);
+            now = now.plusSeconds(5);
+        }
+    }
+
+    private void report(String application) {
+        Map<String, String> keys = readKeys(application);
+        TrafficLog log = logs.computeIfAbsent(application, absent -> new TrafficLog(steps().at(clock.millis())));
+        log.advanceTo(steps().at(clock.millis()));
+        for (int i = 0; i < 3; i++) {
+            String instance = instancePrefix + i;
+            String status = databaseDown ? "500" : keys.getOrDefault("status", "200");
+            double count = stuck.contains(instance) ? 0 : 30;
+            log.add(
+                    instance,
+                    "GET /orders",
+                    Responses.of(status, count, count * Double.parseDouble(keys.getOrDefault("seconds", "0.03"))));
+            if (keys.containsKey("error")) log.addError(keys.get("error"));
+        }
+    }
+
+    private Map<String, String> readKeys(String application) {
+        return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
+            ImportGraph graph = new ImportGraph(view, "prod");
+            Map<String, String> keys = new HashMap<>();
+            graph.findUsedBy(application, (file, pointer) -> pointer.served())
+                    .forEach((file, pointer) -> graph.readRelease(file, pointer.stable())
+                            .ifPresent(each -> keys.putAll(each.keys(file.file(), NodeLimits.parsing()))));
+            return keys;
+        });
+    }
+
+    private void collectEvents() {
+        long newest = announcedRevision;
+        for (KeyValue each : store.range(HarmReport.ALL, ReadLevel.LINEARIZABLE)) {
+            if (each.modRevision() <= announcedRevision) continue;
+            newest = Math.max(newest, each.modRevision());
+            EventExtractor.extract(each.modRevision(), List.of(new Event(each, null)), now)
+                    .forEach(found -> events.add(found.notification()));
+        }
+        announcedRevision = newest;
+    }
+
+    List<String> listProblems() {
+        return new OpenHarm(store)
+                .find(clock.millis()).stream()
+                        .map(each ->
+                                each.finding().what() + " " + each.finding().next())
+                        .toList();
+    }
+
+    HistoryPage.Write readWrite(long revision) {
+        return new HistoryService(store, services.pipeline().rolloutIndex(), index, clock)
+                .list(ADA, new HistoryQuery("prod", "", "", "", 0, revision + 1, 1))
+                .writes()
+                .get(0);
+    }
+
+    /** Returns the results of a write as {@code application result: detail}. */
+    List<String> readResults(long revision) {
+        return ApiValues.orEmpty(readWrite(revision).bake()).stream()
+                .map(each ->
+                        each.application() + " " + each.result() + (each.detail() == null ? "" : ": " + each.detail()))
+                .toList();
+    }
+
+    @Override
+    public Steps steps() {
+        return Steps.DEFAULT;
+    }
+
+    @Override
+    public long sinceMillis() {
+        return leadingSinceMillis;
+    }
+
+    @Override
+    public List<InstanceScope> listReporting(long nowMillis) {
+        return reporting.stream().map(each -> new InstanceScope("prod", each)).toList();
+    }
+
+    @Override
+    public List<InstanceScope> listConnected() {
+        return connected ? List.of(new InstanceScope("prod", "orders")) : List.of();
+    }
+
+    @Override
+    public <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader) {
+        TrafficLog log = logs.getOrDefault(application.application(), new TrafficLog(0));
+        log.advanceTo(steps().at(nowMillis));
+        return reader.apply(log);
+    }
+
+    @Override
+    public Optional<String> findDeployment(InstanceScope application, long sinceMillis) {
+        return deployment;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        keyspace.close();
+    }
+}

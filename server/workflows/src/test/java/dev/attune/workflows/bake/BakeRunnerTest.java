@@ -1,0 +1,373 @@
+package dev.attune.workflows.bake;
+
+import static dev.attune.workflows.bake.BakeFixture.ADA;
+import static dev.attune.workflows.bake.BakeFixture.BO;
+import static dev.attune.workflows.bake.BakeFixture.ORDERS;
+import static dev.attune.workflows.bake.BakeFixture.WHY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.api.overview.HarmList;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.instance.CrashReport;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.record.Records;
+import dev.attune.config.release.Exemption;
+import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.settings.BakeSettings;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.bake.BakeRecord;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.publish.WriteOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("full")
+final class BakeRunnerTest {
+    private static final BakeSettings UNDO = new BakeSettings(300, true);
+    private static final String FAILURES = "100% of 540 requests got 5xx responses (before: 0%)";
+
+    private BakeFixture leader;
+
+    @BeforeEach
+    void collectHistory(@TempDir Path directory) throws IOException {
+        leader = new BakeFixture(directory);
+        leader.pass(600);
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    private List<String> listEventStates() {
+        return leader.events.stream().map(each -> each.labels().get("state")).toList();
+    }
+
+    @Test
+    void harmlessWrite_isJudgedAfterFiveMinutes_andRaisesNothing() {
+        long write = leader.set(ADA, "other", "2");
+        leader.pass(300);
+        assertThat(leader.readResults(write)).containsExactly("orders baking");
+
+        leader.pass(20);
+
+        assertThat(leader.readResults(write))
+                .containsExactly(
+                        "orders no-harm-seen: 2700 requests, 0% 5xx, 30 ms (before: 0% 5xx, 30 ms); too little history to check silence and new errors");
+        assertThat(leader.events).isEmpty();
+    }
+
+    @Test
+    void totalFailure_isNamedWithin90Seconds_untilItsUndoHasHelped() {
+        long write = leader.set(ADA, "status", "500");
+        leader.pass(90);
+
+        assertThat(leader.listProblems())
+                .containsExactly("prod/orders is worse since write " + write + " by ada (status): " + FAILURES
+                        + ". To undo it, run: attune rollback prod --write " + write);
+        assertThat(leader.readResults(write)).containsExactly("orders worse: " + FAILURES);
+        HarmList.Entry entry =
+                new HarmService(leader.store).list(ADA, "prod", "").findings().get(0);
+        assertThat(entry.chart())
+                .extracting(HarmList.Point::failed)
+                .startsWith(0L)
+                .endsWith(90L);
+
+        leader.pass(900);
+        leader.undo(BO, write);
+        leader.pass(10);
+        assertThat(leader.listProblems()).singleElement().asString().contains("The write was undone by bo.");
+        leader.pass(70);
+
+        assertThat(leader.listProblems()).isEmpty();
+        assertThat(listEventStates()).containsExactly("worse", "recovered");
+    }
+
+    @Test
+    void automaticUndo_restoresTheKey_keepsALaterWrite_andIsChecked() {
+        leader.setBake(UNDO);
+        long write = leader.set(ADA, "status", "500");
+        leader.pass(40);
+        long later = leader.set(BO, "other", "2");
+        leader.pass(400);
+
+        assertThat(leader.readWrite(write).undone())
+                .extracting(HistoryPage.Undo::by)
+                .isEqualTo("attune:bake-time");
+        assertThat(leader.readWrite(later).undone()).isNull();
+        assertThat(leader.readResults(later)).singleElement().asString().startsWith("orders no-harm-seen");
+        assertThat(listEventStates()).containsExactly("undone", "recovered");
+    }
+
+    @Test
+    void harmOfAnotherCause_isNamedAsNotRecovered_andNothingIsRedone() {
+        leader.setBake(UNDO);
+        long write = leader.set(ADA, "other", "2");
+        leader.databaseDown = true;
+        leader.pass(600);
+
+        assertThat(listEventStates()).containsExactly("undone", "not-recovered");
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("has not recovered after an undo", "needs a restart, or there is another cause");
+        long undo = Objects.requireNonNull(leader.readWrite(write).undone()).revision();
+        assertThat(leader.readWrite(Long.MAX_VALUE - 1).revision()).isEqualTo(undo);
+        assertThat(leader.readResults(undo)).singleElement().asString().startsWith("orders worse: not recovered");
+    }
+
+    @Test
+    void instanceThatStaysStuckAfterAnUndo_isNamed_untilItServesAgain() {
+        long write = leader.set(ADA, "other", "2");
+        leader.stuck.add("i1");
+        leader.pass(30);
+        leader.undo(ADA, write);
+        leader.pass(150);
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("on i1, no request completed", "These instances need a restart");
+
+        leader.stuck.clear();
+        leader.pass(30);
+
+        assertThat(listEventStates()).containsExactly("not-recovered", "recovered");
+    }
+
+    @Test
+    void twoWritesBeforeTheHarm_areBothNamed_andNeitherIsUndone() {
+        leader.setBake(UNDO);
+        long first = leader.set(ADA, "other", "2");
+        leader.pass(30);
+        long second = leader.set(BO, "status", "500");
+        leader.pass(90);
+
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("since write " + first + " by ada (other) and write " + second + " by bo (status)")
+                .contains("because several writes came before the harm")
+                .endsWith("attune rollback prod --write " + second + "; attune rollback prod --write " + first);
+
+        leader.undo(ADA, first);
+        leader.pass(150);
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("has not recovered")
+                .endsWith(": attune rollback prod --write " + second);
+    }
+
+    static Stream<Arguments> automaticUndo_staysWithinItsLimits() {
+        return Stream.of(
+                objection("this signal is not sure enough", x -> x.set(ADA, "seconds", "1")),
+                objection("a deployment may be the cause", x -> {
+                    x.deployment = Optional.of("version 2 is deployed");
+                    x.set(ADA, "status", "500");
+                }),
+                objection("a deployment may be the cause", x -> {
+                    x.instancePrefix = "new";
+                    x.set(ADA, "status", "500");
+                }),
+                objection(
+                        "the write is an emergency release",
+                        x -> x.files.set(
+                                ADA,
+                                ORDERS,
+                                "status",
+                                "500",
+                                new WriteOptions(
+                                        "fire",
+                                        ReleaseMetadata.ANY_BASE,
+                                        null,
+                                        List.of(),
+                                        null,
+                                        null,
+                                        Set.of(Exemption.EMERGENCY)))),
+                objection(
+                        "the write changed a secret",
+                        x -> x.files.publish(ADA, ORDERS, Bytes.utf8("status=500\npassword={secret}abc\n"), WHY)),
+                objection("the write is itself an undo", x -> {
+                    long write = x.set(ADA, "other", "2");
+                    x.pass(600);
+                    x.undo(ADA, write);
+                    x.databaseDown = true;
+                }),
+                objection("a later write changed the same keys", x -> {
+                    x.set(ADA, "status", "500");
+                    x.pass(40);
+                    x.set(BO, "status", "503");
+                }));
+    }
+
+    private static Arguments objection(String reason, Consumer<BakeFixture> write) {
+        return Arguments.of(reason, write);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource
+    void automaticUndo_staysWithinItsLimits(String reason, Consumer<BakeFixture> write) {
+        leader.setBake(UNDO);
+        write.accept(leader);
+        leader.pass(150);
+
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("Nothing was undone automatically, because " + reason);
+        assertThat(leader.readWrite(Long.MAX_VALUE - 1).author()).isNotEqualTo("attune:bake-time");
+    }
+
+    @Test
+    void sharedFile_bakesInEachImporter_andIsUndoneOnce() {
+        Coordinate shared = new Coordinate("prod", "infra", "default", "db.properties");
+        leader.files.publish(ADA, shared, Bytes.utf8("url=a\n"), WHY);
+        leader.settings.put(ADA, "prod", "infra", shared.file(), new FileSettings(true, "", List.of(), ""));
+        for (String each : List.of("billing", "mail")) {
+            leader.files.publish(
+                    ADA,
+                    new Coordinate("prod", each, "default", "a.properties"),
+                    Bytes.utf8("attune.import=infra/db.properties"),
+                    WHY);
+            leader.reporting.add(each);
+        }
+        leader.setBake(UNDO);
+        leader.pass(600);
+
+        long write = leader.files.set(ADA, shared, "status", "500", WHY).revision();
+        leader.pass(90);
+
+        assertThat(leader.readResults(write)).containsExactly("billing worse: " + FAILURES, "mail worse: " + FAILURES);
+        assertThat(leader.listProblems())
+                .hasSize(2)
+                .allMatch(each -> each.contains("The write was undone by attune:bake-time."));
+    }
+
+    @Test
+    void secondHarmfulWrite_isComparedWithTheTimeBeforeTheFirst() {
+        long first = leader.set(ADA, "seconds", "3");
+        leader.pass(400);
+        leader.undo(ADA, first);
+        leader.pass(450);
+
+        leader.set(BO, "seconds", "0.3");
+        leader.pass(140);
+
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("by bo (seconds)", "took 300 ms on average (before: 30 ms)");
+    }
+
+    @Test
+    void newError_needsAnHourOfHistory_andIsFoundAgainAfterARecovery() {
+        leader.set(ADA, "error", "known");
+        leader.pass(3_100);
+        assertThat(leader.events).isEmpty();
+
+        for (int i = 0; i < 2; i++) {
+            long write = leader.set(ADA, "error", "ab12");
+            leader.pass(140);
+            assertThat(leader.listProblems())
+                    .singleElement()
+                    .asString()
+                    .contains("36 lines of a new error, template ab12", "attune metrics templates prod/orders");
+            leader.undo(ADA, write);
+            leader.pass(450);
+        }
+        assertThat(listEventStates()).containsExactly("worse", "recovered", "worse", "recovered");
+    }
+
+    @Test
+    void newLeader_leavesTheWriteUnjudged_butEndsAFinding() {
+        long harmless = leader.set(ADA, "other", "2");
+        leader.pass(60);
+        leader.changeLeader();
+        leader.pass(400);
+        assertThat(leader.readResults(harmless))
+                .containsExactly("orders not-judged: the leader changed during the bake time");
+
+        long harmful = leader.set(ADA, "status", "500");
+        leader.pass(90);
+        leader.changeLeader();
+        leader.pass(200);
+        assertThat(leader.listProblems()).hasSize(1);
+        leader.undo(BO, harmful);
+        leader.pass(80);
+
+        assertThat(listEventStates()).containsExactly("worse", "recovered");
+    }
+
+    @Test
+    void redirectThatStays_endsAfterAnHour_withoutBeingCalledARecovery() {
+        leader.set(ADA, "status", "301");
+        leader.pass(3_600);
+        assertThat(leader.listProblems()).hasSize(1);
+
+        leader.pass(100);
+
+        assertThat(leader.listProblems()).isEmpty();
+        assertThat(listEventStates()).containsExactly("worse");
+    }
+
+    @Test
+    void deathsOfAnApplicationThatReportsNothing_areUndone() {
+        leader.reporting.clear();
+        leader.changeLeader();
+        leader.setBake(UNDO);
+        leader.pass(10);
+        long write = leader.set(ADA, "other", "2");
+        long time = leader.clock.millis();
+        leader.pass(40);
+        assertThat(leader.readResults(write)).isEmpty();
+
+        leader.connected = false;
+        var crash = new CrashReport(
+                "orders", new CrashReport.Suspect(ORDERS, 2, time, false, write, time), List.of(time), 3, 3, 2, null);
+        leader.store.run(new Operation.Txn(
+                List.of(),
+                List.of(Operation.Put.of(CrashReport.key(new InstanceScope("prod", "orders")), Records.write(crash))),
+                List.of()));
+        leader.pass(60);
+        assertThat(leader.readResults(write)).containsExactly("orders worse: 3 of 3 instances died");
+        assertThat(listEventStates()).containsExactly("undone");
+
+        leader.connected = true;
+        leader.pass(20);
+        assertThat(listEventStates()).containsExactly("undone", "recovered");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withoutReportsOrWithoutABakeTime_nothingIsStored(boolean off) {
+        if (off) leader.setBake(new BakeSettings(0, false));
+        else leader.reporting.clear();
+        leader.set(ADA, "status", "500");
+        leader.pass(5);
+        long revision = leader.store.readRevision(ReadLevel.LINEARIZABLE);
+
+        leader.pass(400);
+
+        assertThat(leader.store.readRevision(ReadLevel.LINEARIZABLE)).isEqualTo(revision);
+        assertThat(leader.store.range(BakeRecord.before(Long.MAX_VALUE), ReadLevel.LINEARIZABLE))
+                .isEmpty();
+    }
+}

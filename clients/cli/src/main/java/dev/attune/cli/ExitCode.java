@@ -1,5 +1,6 @@
 package dev.attune.cli;
 
+import dev.attune.cli.command.files.HistoryCommand;
 import dev.attune.cli.command.transfer.ApplyCommand;
 import dev.attune.model.ErrorCode;
 
@@ -16,6 +17,8 @@ public enum ExitCode {
     ABORTED(8, "the rollout was refused; no instance used its releases"),
     ROLLED_BACK(9, "the rollout was rolled back; the previous releases are active"),
     DRIFT(ApplyCommand.DRIFT, "the environment differs from its source, or a change is waiting"),
+    WORSE(HistoryCommand.WORSE, "an application is worse since the write"),
+    NOT_JUDGED(HistoryCommand.NOT_JUDGED, "the bake time could not judge the write"),
     INTERRUPTED(130, "stopped by Ctrl-C"),
     /** The launcher has the JVM kill itself with SIGKILL. */
     OUT_OF_MEMORY(137, "out of memory, or killed; a change may have been made");

@@ -11,6 +11,9 @@ import java.util.Locale;
  * @param next the suggested action
  */
 public record Finding(Severity severity, String code, String subject, String what, String next) {
+    /** The code of an application that is worse since a write. That has lasted when it is found, and it never makes the doctor fail. */
+    public static final String HARM = "worse-after-write";
+
     public static Finding problem(String code, String subject, String what, String next) {
         return new Finding(Severity.PROBLEM, code, subject, what, next);
     }

@@ -10,9 +10,10 @@ public record BakeSettings(int seconds, boolean undo) {
     /** The settings of a new environment. */
     public static final BakeSettings DEFAULT = new BakeSettings(300, false);
 
-    // Harm must last for two minutes.
-    private static final int SECONDS_MIN = 180;
-    private static final int SECONDS_MAX = 3_600;
+    /** Harm must last for two minutes before it counts. */
+    public static final int SECONDS_MIN = 180;
+
+    public static final int SECONDS_MAX = 3_600;
 
     public BakeSettings {
         if (seconds != 0 && (seconds < SECONDS_MIN || seconds > SECONDS_MAX))

@@ -31,7 +31,7 @@ public final class OpenHarm implements ProblemSource {
                 .map(each -> new OpenProblem(
                         ProblemScope.ofApplication(each.environment(), each.application()),
                         Finding.problem(
-                                OpenProblem.HARM,
+                                Finding.HARM,
                                 each.environment() + "/" + each.application(),
                                 each.describe(),
                                 each.advise())))

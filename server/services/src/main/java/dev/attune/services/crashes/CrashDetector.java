@@ -27,6 +27,7 @@ import dev.attune.services.keyspace.Transactions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -128,9 +129,9 @@ public final class CrashDetector {
         Map<Coordinate, Pointer> used = reads.read(ReadLevel.STALE, view -> findUsed(view, application));
         boolean written = used.entrySet().stream()
                 .anyMatch(each -> CrashAnalysis.hasMoved(each.getKey(), each.getValue(), since));
-        boolean restartsNeeded = !GoodStarts.decode(store.one(GoodStarts.key(application), ReadLevel.STALE))
-                .restartKeys()
-                .isEmpty();
+        Collection<String> restartKeys = GoodStarts.decode(store.one(GoodStarts.key(application), ReadLevel.STALE))
+                .restartKeys();
+        boolean restartsNeeded = !restartKeys.isEmpty();
         local.forget(
                 application, loss -> loss.lostMillis() < since || !(written || (restartsNeeded && loss.endsAStart())));
         if (local.list(application).isEmpty()) return Optional.empty();
@@ -152,6 +153,10 @@ public final class CrashDetector {
                 name -> reads.read(ReadLevel.STALE, view -> new RecentWrites(view, name, since)));
         // If an earlier write is the cause after all, the next processes die too.
         losses.removeIf(each -> recent.isExplainedByFailedWrite(each, used.keySet()));
+        if (losses.stream().anyMatch(Loss::portInUse)
+                && restartKeys.stream().noneMatch(RecentWrites::mayNamePort)
+                && !reads.read(ReadLevel.STALE, view -> recent.mayHaveChangedPort(view, used.keySet())))
+            losses.removeIf(Loss::portInUse);
         if (losses.isEmpty()) return Optional.empty();
         // An orderly stop changes nothing about the deaths before it.
         long lastLoss = losses.stream().mapToLong(Loss::lostMillis).max().orElseThrow();

@@ -48,6 +48,7 @@ public final class LostConnections {
      * @param overlays the overlays in which the instance looks for files
      * @param newProcess whether it was the first connection of its process
      * @param failedStart whether the process ended after it had reported a failed start
+     * @param portInUse whether that start failed because a port was in use
      * @param exited whether it ended itself, with an exit code that is not known
      * @param cutOff whether the node closed it because of its token
      * @param departed whether the process stopped in an orderly way
@@ -60,6 +61,7 @@ public final class LostConnections {
             long connectedMillis,
             long lostMillis,
             boolean failedStart,
+            boolean portInUse,
             boolean exited,
             boolean cutOff,
             boolean departed,
@@ -188,6 +190,7 @@ public final class LostConnections {
         private volatile boolean exited;
         private volatile boolean cutOff;
         private volatile long failedMillis;
+        private volatile boolean portInUse;
 
         WatchedSeat(InstanceSpec spec, boolean newProcess, Voters.Seat next) {
             this.spec = spec;
@@ -204,6 +207,9 @@ public final class LostConnections {
         @Override
         public void startFailed(String cause) {
             failedMillis = clock.millis();
+            // Spring, the JDK and Netty have different exceptions for this, and Spring has another BindException for
+            // values.
+            portInUse = cause.contains("already in use");
             forget(new NewProcess(spec, connectedMillis));
             next.startFailed(cause);
         }
@@ -223,6 +229,7 @@ public final class LostConnections {
                         connectedMillis,
                         clock.millis(),
                         hasJustFailed(),
+                        hasJustFailed() && portInUse,
                         exited,
                         cutOff,
                         departed,

@@ -5,19 +5,23 @@ import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.audit.WriteResult;
+import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.outcomes.WriteResults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The writes of an environment that have reached their instances since a time, by any path. Not thread-safe; blocks. */
 final class RecentWrites {
@@ -28,6 +32,8 @@ final class RecentWrites {
     private static final long LAST_PHASE_MILLIS = 60_000;
     // A process that has reported its failure may still be shutting down after the rollback.
     private static final long EXIT_MILLIS = 5_000;
+    // As in server.port, HTTP_PORT and grpcPort, but not in report or attune.import.
+    private static final Pattern PORT_KEY = Pattern.compile("Port|(?i:(?<![a-z])port|addr|listen|bind)");
 
     private final List<Write> rolledBack = new ArrayList<>();
     // The newest first.
@@ -89,6 +95,34 @@ final class RecentWrites {
         return writes.stream()
                 .anyMatch(each ->
                         afterMillis < each.reachedMillis && each.reachedMillis <= untilMillis && each.edits(files));
+    }
+
+    static boolean mayNamePort(String key) {
+        return PORT_KEY.matcher(key).find();
+    }
+
+    /** Returns whether a write of one of these files has changed the key of a port or an address, or has changed keys that are not known. */
+    boolean mayHaveChangedPort(StoreView view, Set<Coordinate> files) {
+        for (Write write : writes) {
+            List<Edit> edits = write.record.files();
+            if (edits == null) return true;
+            for (Edit each : edits) {
+                if (!files.contains(each.file()) || each.before() == each.after()) continue;
+                List<KeyDiff.Entry> keys = KeyDiff.between(
+                        readKeys(view, each.file(), each.before()), readKeys(view, each.file(), each.after()));
+                if (keys.isEmpty() || keys.stream().map(KeyDiff.Entry::key).anyMatch(RecentWrites::mayNamePort))
+                    return true;
+            }
+        }
+        return false;
+    }
+
+    private static Map<String, String> readKeys(StoreView view, Coordinate file, long release) {
+        return release <= 0
+                ? Map.of()
+                : view.get(FileKeys.release(file, release))
+                        .map(each -> StoredRelease.decode(each).keys(file.file(), NodeLimits.parsing()))
+                        .orElse(Map.of());
     }
 
     /** Returns the writes of a file that no rollback has undone. */

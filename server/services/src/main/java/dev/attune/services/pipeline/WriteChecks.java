@@ -30,7 +30,10 @@ public final class WriteChecks {
     WriteChecks(KeyspaceClient store, RuleChecker rules, WriteEffects effects) {
         this.transactions = new Transactions(store);
         this.effects = effects;
-        this.beforeCommit = List.of((view, plan) -> plan.checkRules(rules), ScheduleWarnings::checkWrite);
+        this.beforeCommit = List.of(
+                (view, plan) -> plan.checkRules(rules),
+                ScheduleWarnings::checkWrite,
+                (view, plan) -> ListNotes.check(plan));
         // Keep mayWarnAfterCommit in line with this list.
         this.afterCommit = List.of(
                 (view, write) -> RolloutWarnings.check(write.plan().unwrap()),

@@ -8,15 +8,13 @@ import dev.attune.api.health.Finding;
  * @param countsAtEveryLevel whether it also makes the doctor fail below compatibility level 6
  */
 public record OpenProblem(ProblemScope scope, Finding finding, boolean countsAtEveryLevel) {
-    /** The code of an application that is worse since a write. That has lasted when it is found, and it never makes the doctor fail. */
-    public static final String HARM = "worse-after-write";
 
     public OpenProblem(ProblemScope scope, Finding finding) {
         this(scope, finding, false);
     }
 
     boolean isHarm() {
-        return finding.code().equals(HARM);
+        return finding.code().equals(Finding.HARM);
     }
 
     /** Returns its identity across rounds and nodes. Advice that becomes a problem is a new entry. */

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Five instances, whose connections alternate between two nodes, have just got a release of a file that they import. */
@@ -346,6 +347,21 @@ final class CrashDetectorTest {
         fleet.forEach(each -> each.seat().exiting());
         fleet.forEach(Connection::lose);
         assertThat(pass(60)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"report.title,0", "server.port,1"})
+    void portInUse_isBlamedOnlyOnAWriteOfAPort(String key, int reports) {
+        fleet.forEach(Connection::depart);
+        pass(900);
+        files.set(ADMIN, SHARED, key, "8080", WHY);
+        pass(5);
+
+        fleet = connect("b", 1, true);
+        fleet.get(0).seat.startFailed("BindException: Address already in use (Port 8080 is already in use)");
+        fleet.get(0).depart();
+
+        assertThat(pass(60)).hasSize(reports);
     }
 
     @Test

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,7 @@ final class WriteWarningsTest extends VotingFixture {
         SCHEDULED_CHANGE("is scheduled to set size"),
         RULE_WITHOUT_KEY("matches nothing"),
         ABSTENTION("it is paused"),
+        HALVED_LIST("goes from 20 to 1 entries"),
         OVERLAY("east"),
         CANARY_RULE("trial"),
         TUNED_VALUE("Policy pool "),
@@ -80,7 +83,7 @@ final class WriteWarningsTest extends VotingFixture {
     void writer_hearsOfTheSituationOnce(Situation situation, Way way) throws Exception {
         prepare(situation);
 
-        List<String> heard = write(way, situation == Situation.RULE_WITHOUT_KEY ? "other=2\n" : "size=2\n");
+        List<String> heard = write(way, situation == Situation.RULE_WITHOUT_KEY ? "other=2\n" : "size=2\nhosts[0]=a\n");
 
         // The SDK names its base release, so its value counts as set by a person, and a pin goes on to hold it.
         boolean bySdk = way == Way.SMALL_SDK_WRITE || way == Way.LARGE_SDK_WRITE;
@@ -116,6 +119,12 @@ final class WriteWarningsTest extends VotingFixture {
                         + Instant.now().plus(Duration.ofDays(1)).getEpochSecond());
             }
             case RULE_WITHOUT_KEY -> putPolicy();
+            case HALVED_LIST ->
+                put(
+                        file,
+                        IntStream.range(0, 20)
+                                .mapToObj(i -> "hosts[" + i + "]=a\n")
+                                .collect(Collectors.joining()));
             case ABSTENTION ->
                 connect("i1", new Pool() {
                     @Override

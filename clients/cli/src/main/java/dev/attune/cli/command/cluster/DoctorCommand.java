@@ -52,15 +52,25 @@ final class DoctorCommand extends BaseCommand {
                     .put("since", each.since());
         context.answer(
                 json,
-                () -> (healthy ? "The cluster is healthy.\n" : "")
+                () -> (healthy ? describeHealth(findings) : "")
                         + (findings.isEmpty() ? "" : context.show(toTable(findings))));
         if (findings.stream().anyMatch(DoctorCommand::isWarning))
             context.terminal().say("warning: some problems do not affect the result below compatibility level 6.");
         return healthy ? 0 : 1;
     }
 
+    private static String describeHealth(List<ProblemList.Entry> findings) {
+        return findings.stream().anyMatch(DoctorCommand::isHarm)
+                ? "The cluster works, but an application is worse since a write.\n"
+                : "The cluster is healthy.\n";
+    }
+
+    private static boolean isHarm(ProblemList.Entry finding) {
+        return finding.code().equals(Finding.HARM) || finding.subject().equals(Finding.HARM);
+    }
+
     private static boolean isWarning(ProblemList.Entry finding) {
-        return !finding.failsDoctor() && finding.severity().equals(Finding.Severity.PROBLEM.word());
+        return !finding.failsDoctor() && !isHarm(finding) && finding.severity().equals(Finding.Severity.PROBLEM.word());
     }
 
     /** Adjacent findings share their remedy. Of many expiring tokens, only the first are named. */

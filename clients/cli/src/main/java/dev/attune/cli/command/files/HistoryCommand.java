@@ -32,6 +32,12 @@ import picocli.CommandLine.Parameters;
             "Each write is shown with its time, author, changed keys and outcome, newest first. An application's history includes the files that it imports."
         })
 public final class HistoryCommand extends BaseCommand {
+    /** The exit code of {@code --wait} if an application is worse since a write. */
+    public static final int WORSE = 11;
+
+    /** The exit code of {@code --wait} if a write was not judged. */
+    public static final int NOT_JUDGED = 12;
+
     private static final int LIMIT = 20;
     private static final int PAGE = 200;
 
@@ -65,10 +71,17 @@ public final class HistoryCommand extends BaseCommand {
             description = "Number of writes to show, or of releases up to 100 (default: 20, or all with --since).")
     @Nullable Integer limit;
 
+    @Option(
+            names = "--wait",
+            description =
+                    "Wait for the bake time of the newest write and of all that are baking, or of those that --since or --limit"
+                            + " selects. Exits with code 0 for no harm seen, 11 for worse and 12 for not judged.")
+    boolean waits;
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         String[] names = address.split("/", 3);
-        if (names.length == 3 && since == null && key.isEmpty()) return listReleases();
+        if (names.length == 3 && since == null && key.isEmpty() && !waits) return listReleases();
         if (cluster != null)
             throw new IllegalArgumentException(
                     "--overlay applies only to the releases of a file. Writes are shown for all overlays.");
@@ -83,8 +96,9 @@ public final class HistoryCommand extends BaseCommand {
                         names.length == 3 ? FileAddress.parse(address, null).file() : null)
                 .queryUnlessEmpty("key", key)
                 .query("since", start);
-        HistoryPage history =
+        HistoryPage found =
                 readWrites(path, Objects.requireNonNullElse(limit, start == null ? LIMIT : Integer.MAX_VALUE));
+        HistoryPage history = waits ? awaitResults(path, found) : found;
         if (history.writes().isEmpty()) context.markNothingFound();
         String period =
                 start == null ? " (times in " + ZoneId.systemDefault() + ")" : " since " + times.describe(start);
@@ -92,7 +106,24 @@ public final class HistoryCommand extends BaseCommand {
         HistoryText.listGaps(history).forEach(context.terminal()::say);
         if (!context.json() && !history.writes().isEmpty())
             context.terminal().say("To undo one write, run: attune rollback " + names[0] + " --write N");
-        return 0;
+        if (!waits) return 0;
+        if (history.writes().stream().anyMatch(each -> each.bake() == null))
+            context.terminal()
+                    .say(
+                            "A write has no bake time if it took no effect, if no application that uses it reports metrics or logs, or if the bake time is off.");
+        return BakeWait.toExitCode(history.writes());
+    }
+
+    private HistoryPage awaitResults(ApiPath path, HistoryPage found) throws InterruptedException {
+        List<HistoryPage.Write> selected =
+                since == null && limit == null ? BakeWait.selectRecent(found.writes()) : found.writes();
+        if (selected.isEmpty()) return found;
+        // Later writes do not push these out of the page.
+        ApiPath same = path.query("before", selected.get(0).revision() + 1)
+                .query("limit", Math.min(PAGE, found.writes().size()));
+        var wait =
+                new BakeWait(() -> context.client().get(same, HistoryPage.class).body(), context.terminal()::say);
+        return new HistoryPage(wait.await(selected), null, found.retainedSince(), found.unreadable());
     }
 
     private HistoryPage readWrites(ApiPath path, int wanted) {

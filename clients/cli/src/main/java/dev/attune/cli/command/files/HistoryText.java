@@ -2,6 +2,7 @@ package dev.attune.cli.command.files;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.files.DiffResponse;
+import dev.attune.api.overview.BakeInfo;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.SafeText;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats the writes of a history for people. */
 final class HistoryText {
     private static final int KEYS_MAX = 10;
+    private static final int BAKE_RESULTS_MAX = 10;
     private static final int IMPORTERS_MAX = 50;
     private static final int VALUE_LENGTH_MAX = 100;
 
@@ -69,10 +71,23 @@ final class HistoryText {
             lines.add("  imported by " + describeImporters(result.importers(), result.moreImporters() != null));
         if (result.delivery() != null) lines.add("  " + result.delivery());
         if (result.reason() != null) lines.add("  " + result.reason());
+        lines.addAll(describeBake(ApiValues.orEmpty(write.bake())));
         HistoryPage.Undo undo = write.undone();
         if (undo != null)
             lines.add("  undone by " + undo.by() + " at " + TimeFormatter.show(undo.time()) + " (write "
                     + undo.revision() + ")");
+        return lines;
+    }
+
+    private static List<String> describeBake(List<BakeInfo> results) {
+        List<String> lines = new ArrayList<>();
+        for (BakeInfo each : results.subList(0, Math.min(BAKE_RESULTS_MAX, results.size())))
+            lines.add("  " + each.application() + ": " + each.result().replace('-', ' ')
+                    + (each.until() == null ? "" : " until " + TimeFormatter.show(each.until()))
+                    + (each.detail() == null ? "" : ": " + each.detail()));
+        if (results.size() > BAKE_RESULTS_MAX)
+            lines.add("  and the bake times of " + (results.size() - BAKE_RESULTS_MAX)
+                    + " more applications (see -o json)");
         return lines;
     }
 

@@ -14,6 +14,7 @@ import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.NameSuggester;
 import dev.attune.cli.command.support.RuleReport;
@@ -21,6 +22,7 @@ import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
+import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,7 +148,7 @@ public final class SettingsCommands {
 
     @Command(
             description =
-                    "Show or change an environment's settings: approvals, freeze windows, retention, auto-tuning rate limits.")
+                    "Show or change an environment's settings: approvals, freeze windows, bake time, retention, auto-tuning rate limits.")
     static final class OfEnvironment extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -213,6 +215,19 @@ public final class SettingsCommands {
         @Nullable Integer voteSeconds;
 
         @Option(
+                names = "--bake-time",
+                paramLabel = "DURATION",
+                description =
+                        "How long Attune compares an application with the time before a write: 3m to 1h, or off (default: 5m).")
+        @Nullable String bakeTime;
+
+        @Option(
+                names = "--bake-undo",
+                negatable = true,
+                description = "Let Attune undo a write after which an application is clearly worse.")
+        @Nullable Boolean bakeUndo;
+
+        @Option(
                 names = "--tuning-per-hour",
                 paramLabel = "N",
                 description = "Maximum automatic changes per hour in the environment (default: 60).")
@@ -245,7 +260,9 @@ public final class SettingsCommands {
                                     strategy,
                                     voteSeconds,
                                     emergencyPolicies,
-                                    applicationApprovals)
+                                    applicationApprovals,
+                                    bakeTime,
+                                    bakeUndo)
                             .anyMatch(Objects::nonNull)
                     || hasBudget();
             JsonNode shown = change
@@ -296,8 +313,17 @@ public final class SettingsCommands {
                                     .filter(each -> !each.isEmpty())
                                     .toList()),
                     updateApprovals(old.applicationApprovals()),
-                    null,
-                    null);
+                    readBakeSeconds(),
+                    bakeUndo);
+        }
+
+        private @Nullable Integer readBakeSeconds() {
+            if (bakeTime == null) return null;
+            if (bakeTime.equalsIgnoreCase("off") || bakeTime.equals("0")) return 0;
+            long seconds = Durations.seconds("--bake-time", bakeTime);
+            if (seconds != 0 && (seconds < BakeSettings.SECONDS_MIN || seconds > BakeSettings.SECONDS_MAX))
+                throw new IllegalArgumentException("--bake-time: " + bakeTime + " (expected: 3m to 1h, or off)");
+            return (int) seconds;
         }
 
         private @Nullable Map<String, Integer> updateApprovals(@Nullable Map<String, Integer> old) {

@@ -7,6 +7,7 @@ import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.api.settings.FileSettingsResponse;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
+import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.TuningBudgets;
 import java.util.List;
@@ -45,6 +46,7 @@ final class SettingsTables {
                                 + (each.reason().isEmpty() ? "" : " " + each.reason()))
                         .toList());
         addEach(table, "emergency-policy", orEmpty(settings.emergencyPolicies()));
+        int bakeSeconds = requireNonNullElse(settings.bakeSeconds(), BakeSettings.DEFAULT.seconds());
         TuningBudgets defaults = TuningBudgets.DEFAULT;
         var budgets = requireNonNullElse(
                 settings.tuning(),
@@ -56,6 +58,12 @@ final class SettingsTables {
                         "vote-timeout",
                         requireNonNullElse(settings.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds()) + " s")
                 .row("restart", Boolean.TRUE.equals(settings.restart()))
+                .row(
+                        "bake-time",
+                        bakeSeconds == 0
+                                ? "off"
+                                : bakeSeconds % 60 == 0 ? bakeSeconds / 60 + " min" : bakeSeconds + " s")
+                .row("bake-undo", Boolean.TRUE.equals(settings.bakeUndo()))
                 .row("keep-releases", settings.keepReleases() == 0 ? "all" : settings.keepReleases())
                 .row("keep-days", settings.keepDays())
                 .row("tuning-per-hour", budgets.changesPerHour())

@@ -145,7 +145,7 @@ public final class NotifyCommands {
                 split = ",",
                 description =
                         "release, canary, approval-waiting, change-approved, change-rejected, emergency-release, rules-relaxed, schedule-failed, rollout-ended, release-rejected, start-failed, instances-died,"
-                                + " tuning-alert or problem; '' for the default.")
+                                + " harm, rollout-waiting, tuning-alert or problem; '' for the default.")
         @Nullable List<String> events;
 
         @Option(

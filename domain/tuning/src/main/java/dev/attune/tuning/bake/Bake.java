@@ -1,10 +1,12 @@
 package dev.attune.tuning.bake;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,6 +107,13 @@ public final class Bake {
         writes.remove(write);
     }
 
+    /** Ends the time of a write that has been undone. It is no suspect for later harm. */
+    public void withdraw(long write) {
+        Write undone = writes.remove(write);
+        if (undone != null && !undone.judged)
+            verdicts.put(write, BakeVerdict.notJudged("it was undone before its bake time ended"));
+    }
+
     private void noteRepair(long step) {
         repairStep = step;
         fromStep = step + 1;
@@ -175,17 +184,15 @@ public final class Bake {
     private void report(HarmRule.Found found, long now) {
         long onset = now - 1 - found.stepsSinceOnset();
         boolean followsUndo = repairStep != NEVER && !hasWriteSinceRepair();
-        List<Long> suspects = writes.keySet().stream()
-                .filter(number -> isSuspect(Objects.requireNonNull(writes.get(number)), onset))
-                .toList();
+        Set<Long> suspects = new LinkedHashSet<>(finding == null ? List.of() : finding.suspects);
+        writes.forEach((number, write) -> {
+            if (!write.repairs && write.step <= onset) suspects.add(number);
+        });
         if (suspects.isEmpty() && !followsUndo) return;
-        finding = new Finding(found.harm(), suspects, now, followsUndo);
+        finding = new Finding(found.harm(), List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
         suspects.forEach(each -> markWorse(each, found.harm().describe()));
         if (followsUndo) markRepairsFailed(found.harm());
-    }
-
-    private static boolean isSuspect(Write write, long onset) {
-        return !write.repairs && write.step <= onset;
+        else repairStep = NEVER;
     }
 
     private void follow(Finding open, TrafficLog log, List<Period> steps, Deaths deaths) {
@@ -209,10 +216,10 @@ public final class Bake {
             if (harm == null && (open.harm.kind() != Harm.Kind.DIES || deaths.hasInstances)) return;
             finding = new Finding(harm == null ? open.harm : harm, open.suspects, open.step, true);
             markRepairsFailed(finding.harm);
-        } else if (repairStep == NEVER && !open.harm.sure() && isBaking(now)) {
+        } else if (isBaking(now) && (repairStep == NEVER || hasWriteSinceRepair())) {
             findHarm(log, steps, deaths)
-                    .filter(each -> each.harm().sure())
-                    .ifPresent(each -> finding = new Finding(each.harm(), open.suspects, open.step, false));
+                    .filter(each -> each.harm().exceeds(open.harm))
+                    .ifPresent(each -> report(each, now));
         }
     }
 

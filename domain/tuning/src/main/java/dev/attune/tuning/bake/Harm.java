@@ -17,7 +17,7 @@ public record Harm(
         Kind kind, String subject, List<String> instances, double before, double after, long count, boolean sure) {
     private static final int NAMES_SHOWN = 3;
 
-    /** The kinds of harm. The names are stored. */
+    /** The kinds of harm, the gravest first. The names are stored. */
     public enum Kind {
         /** Most instances have died. */
         DIES,
@@ -50,6 +50,11 @@ public record Harm(
     /** Returns the harm of a report of deaths. */
     public static Harm ofDeaths(int died, int instances, boolean sure) {
         return new Harm(Kind.DIES, "", List.of(), instances, died, instances, sure);
+    }
+
+    /** Returns whether this harm should replace an open finding: it is sure, and the other is not or is of a lesser kind. */
+    boolean exceeds(Harm open) {
+        return sure && (!open.sure || kind.compareTo(open.kind) < 0);
     }
 
     Harm limitTo(List<String> names) {

@@ -3,11 +3,15 @@ package dev.attune.tuning.bake;
 import dev.attune.tuning.traffic.Responses;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The requests and error lines of one application, summed over its instances as they arrive. It always has the ten minutes before the present,
@@ -31,6 +35,7 @@ public final class TrafficLog {
     private static final int NEW_TEMPLATES_MAX = 20;
     private static final int OPEN_ROW_BYTES = 220;
     private static final int POINT_BYTES = 44;
+    private static final int NAME_BYTES = 48;
 
     final ErrorHistory errors = new ErrorHistory();
 
@@ -236,9 +241,15 @@ public final class TrafficLog {
     }
 
     private void measure() {
-        closedBytes = (long) POINT_BYTES * points.size()
-                + steps.stream().mapToLong(Period::bytes).sum()
-                + blocks.stream().mapToLong(each -> each.period.bytes()).sum();
+        Set<String> names = Collections.newSetFromMap(new IdentityHashMap<>());
+        closedBytes = (long) POINT_BYTES * points.size();
+        for (Period each : Stream.concat(steps.stream(), blocks.stream().map(Block::period))
+                .toList()) {
+            closedBytes += each.bytes();
+            names.addAll(each.routes().names());
+            names.addAll(each.instances().names());
+        }
+        for (String each : names) closedBytes += NAME_BYTES + each.length();
     }
 
     /** Estimates the memory of this log. */

@@ -315,13 +315,19 @@ final class ProblemListTest {
     }
 
     @Test
-    void rolloutThatPausesItself_isAProblemAtOnce() throws Exception {
+    void rolloutThatPausesItself_isAProblemAtOnce_andANewChannelHearsOfIt() throws Exception {
+        call("PUT", "envs/undecided/notifications/channels/new", "{'type': 'webhook', 'url': '" + url("/new") + "'}");
         call(
                 "POST",
                 "envs/undecided/rollouts",
                 "{'strategy': 'progressive', 'stages': [{'count': 1, 'seconds': 0, 'judged': true}], 'seconds': {'verdict': 1},"
                         + " 'files': [{'application': 'orders', 'file': 'a.yaml', 'text': 'v: 1'}]}");
         awaitList("undecided/", "problem rollout-paused");
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(received)
+                .filteredOn(each -> each.contains("rollout-waiting"))
+                .singleElement()
+                .asString()
+                .contains("/new", "Rollout undecided/1 waits for a person", "attune rollout show undecided 1"));
     }
 
     /** Returns the warnings of a write. */

@@ -1,4 +1,4 @@
-/** Notices when most instances of an application die soon after a release. It only reports that, and rolls nothing back. */
+/** Notices when most instances of an application die soon after a release. It only reports that. The bake time may undo the write. */
 @NullMarked
 package dev.attune.services.crashes;
 

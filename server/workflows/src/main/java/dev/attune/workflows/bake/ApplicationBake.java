@@ -105,8 +105,13 @@ final class ApplicationBake {
                     bake.takeEffect(log, number, step, length, isUndo);
                     return bake;
                 });
+                if (isUndo) withdrawUndone(view);
             }
         }
+    }
+
+    private void withdrawUndone(StoreView view) {
+        writes.forEach((number, write) -> write.findUndoer(view).ifPresent(any -> bake.withdraw(number)));
     }
 
     private <T> T readTraffic(long nowMillis, Function<TrafficLog, T> reader) {
@@ -187,11 +192,12 @@ final class ApplicationBake {
         }
 
         State state = found.outlastsUndo() ? State.NOT_RECOVERED : isUndone(suspects) ? State.UNDONE : State.WORSE;
+        boolean hasNewSuspects = before == null || before.suspects().size() < suspects.size();
         // Deaths have an event of their own, and so has the undo of a person.
         boolean announced = failedUndo
                 || (isNew
                         && (state == State.UNDONE
-                                || (before == null && found.harm().kind() != Harm.Kind.DIES)));
+                                || (hasNewSuspects && found.harm().kind() != Harm.Kind.DIES)));
         long foundMillis = before == null ? nowMillis : before.foundMillis();
         store(new HarmReport(
                 application.environment(),

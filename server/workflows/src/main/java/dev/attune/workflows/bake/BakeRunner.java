@@ -69,14 +69,22 @@ public final class BakeRunner {
 
         Transactions reads = new Transactions(store);
         reads.read(ReadLevel.STALE, view -> followWrites(view, clock.millis()));
-        // Each gets a new view, because it may have to see the undo of the one before.
-        for (ApplicationBake each : bakes.values())
-            reads.read(ReadLevel.STALE, view -> {
-                each.check(view, clock.millis());
-                return each;
-            });
+        RuntimeException failure = null;
+        for (ApplicationBake each : bakes.values()) {
+            try {
+                // Each gets a new view, because it may have to see the undo of the one before.
+                reads.read(ReadLevel.STALE, view -> {
+                    each.check(view, clock.millis());
+                    return each;
+                });
+            } catch (RuntimeException e) {
+                // One application must not hide the harm to another.
+                failure = e;
+            }
+        }
         bakes.values().removeIf(ApplicationBake::isOver);
         flush();
+        if (failure != null) throw failure;
     }
 
     private void takeOver(long sinceMillis) {

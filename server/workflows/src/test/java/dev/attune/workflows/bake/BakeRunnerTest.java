@@ -278,6 +278,46 @@ final class BakeRunnerTest {
     }
 
     @Test
+    void harmfulWriteSoonAfterARecovery_isAFindingOfItsOwn() {
+        leader.setBake(UNDO);
+        for (int i = 0; i < 2; i++) {
+            leader.set(ADA, "status", "50" + i);
+            leader.pass(240);
+        }
+
+        assertThat(listEventStates()).containsExactly("undone", "recovered", "undone", "recovered");
+    }
+
+    @Test
+    void writeThatIsUndoneEarly_isNeitherCalledHarmless_norASuspect() {
+        leader.setBake(UNDO);
+        long early = leader.set(ADA, "status", "500");
+        leader.pass(20);
+        leader.undo(ADA, early);
+        leader.pass(60);
+        long harmful = leader.set(BO, "status", "403");
+        leader.pass(400);
+
+        assertThat(leader.readResults(early))
+                .containsExactly("orders not-judged: it was undone before its bake time ended");
+        assertThat(leader.readWrite(harmful).undone()).isNotNull();
+    }
+
+    @Test
+    void graverHarmDuringAFinding_isAnnounced_andNotBlamedOnTheFirstWriteAlone() {
+        leader.setBake(UNDO);
+        long slow = leader.set(ADA, "seconds", "1");
+        leader.pass(600);
+        long fatal = leader.set(BO, "status", "500");
+        leader.pass(90);
+
+        assertThat(leader.events)
+                .extracting(each -> each.labels().get("writes"))
+                .containsExactly("" + slow, slow + "," + fatal);
+        assertThat(leader.listProblems()).singleElement().asString().contains("5xx", "because several writes");
+    }
+
+    @Test
     void newError_needsAnHourOfHistory_andIsFoundAgainAfterARecovery() {
         leader.set(ADA, "error", "known");
         leader.pass(3_100);

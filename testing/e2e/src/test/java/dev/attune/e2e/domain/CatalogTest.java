@@ -119,6 +119,22 @@ final class CatalogTest extends SharedNodeFixture {
     }
 
     @Test
+    void settingsOfTheBakeTime_surviveOtherSettings_andARename() {
+        put("baked/a/a.yaml", "a: 1\n");
+        assertThat(exits(2, "environment settings baked --bake-time 1m")).contains("3m to 1h");
+        ok("environment settings baked --bake-time 10m --bake-undo");
+        ok("environment settings baked --keep-days 3");
+
+        ok("environment rename baked oven");
+
+        assertThat(ok("environment settings oven -o json")).contains("\"bakeSeconds\": 600", "\"bakeUndo\": true");
+        assertThat(ok("environment settings oven --bake-time off -o json"))
+                .contains("\"bakeSeconds\": 0")
+                .doesNotContain("bakeUndo");
+        assertThat(ok("environment settings oven --bake-time 5m -o json")).doesNotContain("bake");
+    }
+
+    @Test
     void renameAtLevel5_namesTheRulesThatStay() {
         put("fifth/a/a.yaml", "a: 1\n");
         ok("tune kill-switch set fifth/a");

@@ -314,7 +314,7 @@ public final class SettingsCommands {
                                     .toList()),
                     updateApprovals(old.applicationApprovals()),
                     readBakeSeconds(),
-                    bakeUndo);
+                    bakeUndo == null && Objects.equals(readBakeSeconds(), 0) ? Boolean.FALSE : bakeUndo);
         }
 
         private @Nullable Integer readBakeSeconds() {

@@ -3,6 +3,7 @@ package dev.attune.store;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.wire.Decoder;
+import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
 
 /**
@@ -60,16 +61,12 @@ final class ChangeRecord {
 
     static int sizeWithoutValue(KeyValue change) {
         return 1
-                + varintSize(change.createRevision())
-                + varintSize(change.version())
-                + varintSize(change.leaseId())
-                + varintSize(change.key().size())
+                + Encoder.sizeOf(change.createRevision())
+                + Encoder.sizeOf(change.version())
+                + Encoder.sizeOf(change.leaseId())
+                + Encoder.sizeOf(change.key().size())
                 + change.key().size()
                 + SealedRecord.SEAL_BYTES;
-    }
-
-    private static int varintSize(long value) {
-        return value == 0 ? 1 : (70 - Long.numberOfLeadingZeros(value)) / 7;
     }
 
     private static int varint(byte[] out, int from, long value) {

@@ -29,6 +29,8 @@ public final class CommandCheck {
      */
     public static final int TXN_OPERATIONS_MAX = 128;
 
+    private static final int FEW_OPERATIONS = 8;
+
     private CommandCheck() {}
 
     /** Throws {@link AttuneException} with {@code INVALID_ARGUMENT} if the operation is invalid in every state. */
@@ -39,9 +41,26 @@ public final class CommandCheck {
     static void check(Operation operation, int operationsMax) {
         check(operation, operationsMax, 1);
         if (operation instanceof Operation.Txn txn && !readsOnly(txn)) {
-            writesOf(txn.then());
-            if (!txn.otherwise().isEmpty()) writesOf(txn.otherwise());
+            if (mayOverlap(txn.then())) writesOf(txn.then());
+            if (mayOverlap(txn.otherwise())) writesOf(txn.otherwise());
         }
+    }
+
+    /** Returns false if {@link #writesOf} would accept a branch. A few writes are compared sooner than they are collected. */
+    private static boolean mayOverlap(List<Operation> branch) {
+        if (branch.size() > FEW_OPERATIONS) return true;
+        for (int i = 0; i < branch.size(); i++) {
+            if (branch.get(i) instanceof Operation.Txn) return true;
+            if (!(branch.get(i) instanceof Operation.Put put)) continue;
+            for (int j = 0; j < branch.size(); j++) {
+                if (j > i
+                        && branch.get(j) instanceof Operation.Put later
+                        && later.key().equals(put.key())) return true;
+                if (branch.get(j) instanceof Operation.Delete delete
+                        && delete.range().contains(put.key())) return true;
+            }
+        }
+        return false;
     }
 
     /** Whether {@code operation} can never change anything. */

@@ -1,8 +1,6 @@
 package dev.attune.store;
 
 import dev.attune.model.RequestId;
-import dev.attune.model.kv.Compare;
-import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.KvCodec;
@@ -22,16 +20,17 @@ public final class CommandCodec {
     private static final int EXPIRE_LEASE = 6;
     private static final int RUN_STAGED = 7;
 
-    private static final int FIELDS_BYTES = 48;
-
     private CommandCodec() {}
 
     public static byte[] encode(Command command) {
         return command.match(new Command.Cases<Encoder>() {
                     @Override
                     public Encoder mutate(Command.Mutate mutate) {
-                        Encoder out = new Encoder(estimateBytes(mutate.operation())).byteValue(MUTATE);
                         RequestId id = mutate.requestId();
+                        int head = id == null
+                                ? 2
+                                : 10 + Encoder.sizeOf(id.sequence()) + Encoder.sizeOf(id.completedBelow());
+                        Encoder out = new Encoder(head + KvCodec.sizeOf(mutate.operation())).byteValue(MUTATE);
                         out.bool(id != null);
                         if (id != null) KvCodec.write(out, id);
                         return KvCodec.write(out, mutate.operation());
@@ -107,17 +106,5 @@ public final class CommandCodec {
             default:
                 throw new MalformedException("command kind: " + kind + " (expected: 1..7)");
         }
-    }
-
-    /** Returns a capacity that rarely has to grow. */
-    private static int estimateBytes(Operation operation) {
-        if (operation instanceof Operation.Put put)
-            return FIELDS_BYTES + put.key().size() + put.value().size();
-        if (!(operation instanceof Operation.Txn txn)) return 2 * FIELDS_BYTES;
-        int bytes = FIELDS_BYTES;
-        for (Compare each : txn.compares())
-            bytes += FIELDS_BYTES / 2 + each.range().start().size();
-        for (Operation each : txn.then()) bytes += estimateBytes(each);
-        return bytes;
     }
 }

@@ -8,8 +8,9 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,59 +29,61 @@ final class Evaluator {
 
     /** Runs a checked operation. All its changes get the same revision. A refusal leaves the state unchanged. */
     OperationResult mutate(Operation operation, ResultMeter meter) {
-        ArrayDeque<Boolean> branches = new ArrayDeque<>();
-        plan(operation, branches);
-        OperationResult result = run(operation, branches, meter);
+        OperationResult result = run(operation, plan(operation), meter);
         versions.endRevision();
         return result;
     }
 
     /** Runs a checked operation that changes nothing. */
     OperationResult read(Operation operation, ResultMeter meter) {
-        ArrayDeque<Boolean> branches = new ArrayDeque<>();
-        plan(operation, branches);
-        return run(operation, branches, meter);
+        if (!(operation instanceof Operation.Range range)) return run(operation, plan(operation), meter);
+        versions.requireReadable(range.revision());
+        return Ranges.read(range, versions, meter);
     }
 
     /**
-     * Records in order whether the compares of each reached transaction succeed, and refuses an operation that cannot
+     * Returns in order whether the compares of each reached transaction succeed, and refuses an operation that cannot
      * run.
      */
-    private void plan(Operation operation, ArrayDeque<Boolean> branches) {
+    private Iterator<Boolean> plan(Operation operation) {
+        if (operation instanceof Operation.Txn txn) {
+            List<Boolean> branches = new ArrayList<>(1);
+            choose(txn, branches);
+            checkPuts(txn, branches.iterator());
+            checkRanges(txn, branches.iterator());
+            return branches.iterator();
+        }
         if (operation instanceof Operation.Range range) {
             versions.requireReadable(range.revision());
         } else if (operation instanceof Operation.Put put) {
             // As in etcd, a single put checks its lease first, and a put in a transaction checks its key first.
             requireLease(put);
             requirePuttable(put);
-        } else if (operation instanceof Operation.Txn txn) {
-            choose(txn, branches);
-            checkPuts(txn, new ArrayDeque<>(branches));
-            checkRanges(txn, new ArrayDeque<>(branches));
         }
+        return Collections.emptyIterator();
     }
 
-    private void choose(Operation.Txn txn, ArrayDeque<Boolean> branches) {
+    private void choose(Operation.Txn txn, List<Boolean> branches) {
         boolean succeeded = true;
         for (Compare compare : txn.compares()) {
             if (Compares.holds(compare, versions)) continue;
             succeeded = false;
             break;
         }
-        branches.addLast(succeeded);
+        branches.add(succeeded);
         for (Operation each : succeeded ? txn.then() : txn.otherwise())
             if (each instanceof Operation.Txn nested) choose(nested, branches);
     }
 
-    private void checkPuts(Operation.Txn txn, ArrayDeque<Boolean> branches) {
-        for (Operation each : branches.removeFirst() ? txn.then() : txn.otherwise()) {
+    private void checkPuts(Operation.Txn txn, Iterator<Boolean> branches) {
+        for (Operation each : branches.next() ? txn.then() : txn.otherwise()) {
             if (each instanceof Operation.Put put) requirePuttable(put);
             else if (each instanceof Operation.Txn nested) checkPuts(nested, branches);
         }
     }
 
-    private void checkRanges(Operation.Txn txn, ArrayDeque<Boolean> branches) {
-        for (Operation each : branches.removeFirst() ? txn.then() : txn.otherwise()) {
+    private void checkRanges(Operation.Txn txn, Iterator<Boolean> branches) {
+        for (Operation each : branches.next() ? txn.then() : txn.otherwise()) {
             if (each instanceof Operation.Range range) versions.requireReadable(range.revision());
             else if (each instanceof Operation.Txn nested) checkRanges(nested, branches);
         }
@@ -99,7 +102,7 @@ final class Evaluator {
         if (put.leaseId() != 0 && !leases.exists(put.leaseId())) throw Leases.unknown(put.leaseId());
     }
 
-    private OperationResult run(Operation operation, ArrayDeque<Boolean> branches, ResultMeter meter) {
+    private OperationResult run(Operation operation, Iterator<Boolean> branches, ResultMeter meter) {
         return operation.match(new Operation.Cases<OperationResult>() {
             @Override
             public OperationResult range(Operation.Range range) {
@@ -118,7 +121,7 @@ final class Evaluator {
 
             @Override
             public OperationResult txn(Operation.Txn txn) {
-                boolean succeeded = branches.removeFirst();
+                boolean succeeded = branches.next();
                 List<Operation> branch = succeeded ? txn.then() : txn.otherwise();
                 List<OperationResult> results = new ArrayList<>(branch.size());
                 for (Operation each : branch) results.add(each.match(this));

@@ -45,6 +45,11 @@ final class KeyIndex {
         return one == null || !one.live() ? Collections.emptyList() : Collections.singletonList(one);
     }
 
+    /** Returns whether there is a key in a range, which must not be a single key. */
+    boolean hasAny(KeyRange range, boolean includeDeleted) {
+        return live.hasAny(range) || (includeDeleted && deleted.hasAny(range));
+    }
+
     /** Returns the number of existing keys in a range, which must not be a single key. */
     long liveCount(KeyRange range) {
         return live.count(range);

@@ -59,6 +59,15 @@ final class OrderedKeys {
         return () -> new Walk(range);
     }
 
+    /** Returns whether there is a key in a range, which must not be a single key. */
+    boolean hasAny(KeyRange range) {
+        List<KeyHistory> page = pageOf(range.start()).getValue();
+        int at = below(page, range.start());
+        if (at < page.size()) return range.contains(page.get(at).key());
+        Map.Entry<Bytes, List<KeyHistory>> next = pages.higherEntry(range.start());
+        return next != null && range.contains(next.getValue().get(0).key());
+    }
+
     /** Counts the keys in a range, which must not be a single key. Visits each page, but not each key. */
     long count(KeyRange range) {
         return isEmpty(range) ? 0 : new Walk(range).countRest();

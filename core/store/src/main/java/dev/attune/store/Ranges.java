@@ -15,16 +15,31 @@ import java.util.function.Predicate;
 final class Ranges {
     private static final int SMALL_VALUE_BYTES = 4 << 10;
 
+    private static final OperationResult.Range NO_KEYS = new OperationResult.Range(List.of(), false, 0);
+
     private Ranges() {}
 
     /** The revision must be readable. */
     static OperationResult.Range read(Operation.Range range, Versions versions, ResultMeter meter) {
         // The result is discarded, so the further ranges of its transaction need no work.
         if (meter.measuresFirst() && meter.exceeded()) return new OperationResult.Range(List.of(), true, 0);
-        List<KeyValue> keys = new ArrayList<>();
         boolean values = range.view() == View.FULL;
         long at = revisionOf(range, versions);
-        boolean lazy = values && meter.measuresFirst() && !isSmallKey(range, versions, at);
+        // Most reads of a write find one key, or none.
+        KeyHistory only = null;
+        if (range.range().isSingleKey()) {
+            only = versions.history(range.range().start());
+            if (only == null || !versions.existsAt(only, at)) return NO_KEYS;
+        } else if (!versions.mayHaveAny(range.range(), at)) {
+            return NO_KEYS;
+        }
+        boolean lazy = values && meter.measuresFirst() && (only == null || !isSmall(only, at));
+        if (only != null && values && !lazy && range.filter().equals(Filter.NONE)) {
+            KeyValue found = Objects.requireNonNull(versions.at(only, at));
+            boolean fits = meter.add(found);
+            return new OperationResult.Range(fits ? List.of(found) : List.of(), !fits, 1);
+        }
+        List<KeyValue> keys = new ArrayList<>();
         Page page = new Page(
                 range,
                 key -> lazy
@@ -35,11 +50,9 @@ final class Ranges {
         return new OperationResult.Range(keys, page.more, count);
     }
 
-    /** Returns whether the range is one current key whose value is loaded sooner than it is measured. */
-    private static boolean isSmallKey(Operation.Range range, Versions versions, long at) {
-        if (!range.range().isSingleKey()) return false;
-        KeyHistory history = versions.history(range.range().start());
-        return history == null || (history.modRevision() <= at && history.valueBytes() <= SMALL_VALUE_BYTES);
+    /** Returns whether a key is current, and its value is loaded sooner than it is measured. */
+    private static boolean isSmall(KeyHistory key, long at) {
+        return key.modRevision() <= at && key.valueBytes() <= SMALL_VALUE_BYTES;
     }
 
     private static KeyValue load(KeyValue key, Versions versions, long at) {

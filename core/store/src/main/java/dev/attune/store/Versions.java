@@ -75,6 +75,11 @@ final class Versions {
         return index.live(range);
     }
 
+    /** Returns false if {@link #in} has no key. The range must not be a single key. */
+    boolean mayHaveAny(KeyRange range, long at) {
+        return index.hasAny(range, at < readRevision());
+    }
+
     /** Returns the number of existing keys in a range, which must not be a single key. */
     long liveCount(KeyRange range) {
         return index.liveCount(range);

@@ -16,13 +16,20 @@ public final class Digests {
         return hex("SHA-256", text);
     }
 
+    /** Returns the SHA-256 digest of two concatenated parts. */
+    public static String sha256(Bytes head, Bytes tail) {
+        MessageDigest digest = create("SHA-256");
+        digest.update(head.unsafeArray());
+        return toHex(digest.digest(tail.unsafeArray()));
+    }
+
     /** Returns the MD5 digest as 32 characters. Only for protocols that require MD5, never for security. */
     public static String md5(Bytes text) {
         return hex("MD5", text);
     }
 
     /** Returns a digest in hexadecimal. Java 17's {@code HexFormat} appends each digit to a builder, which every read of a release would pay for. */
-    static String toHex(byte[] digest) {
+    public static String toHex(byte[] digest) {
         byte[] hex = new byte[digest.length * 2];
         for (int i = 0; i < digest.length; i++) {
             hex[2 * i] = DIGITS[(digest[i] >> 4) & 15];
@@ -32,8 +39,12 @@ public final class Digests {
     }
 
     private static String hex(String algorithm, Bytes text) {
+        return toHex(create(algorithm).digest(text.unsafeArray()));
+    }
+
+    private static MessageDigest create(String algorithm) {
         try {
-            return toHex(MessageDigest.getInstance(algorithm).digest(text.unsafeArray()));
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException e) {
             // Every Java platform has both.
             throw new IllegalStateException(algorithm, e);

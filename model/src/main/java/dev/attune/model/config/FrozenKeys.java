@@ -17,8 +17,17 @@ final class FrozenKeys extends AbstractMap<String, String> implements Serializab
     @SuppressWarnings("serial") // The JDK's unmodifiable maps are serializable.
     private final Map<String, String> keys;
 
+    // 0 until it is counted. A race only repeats the count.
+    private transient volatile long characters;
+
     FrozenKeys(Map<String, String> keys) {
         this.keys = Collections.unmodifiableMap(new LinkedHashMap<>(keys));
+    }
+
+    /** See {@link PackedKeys#countCharacters}. Each estimate of an update's memory asks for it. */
+    long countCharacters() {
+        if (characters == 0 && !keys.isEmpty()) characters = PackedKeys.countCharacters(keys);
+        return characters;
     }
 
     @Override

@@ -65,9 +65,11 @@ public record KeyReport(List<KeyStatus> changed, List<KeyStatus> earlier, int om
     }
 
     private static Map<String, KeyReport> limitStatuses(Map<String, KeyReport> byFile) {
+        int count = 0;
+        for (KeyReport each : byFile.values()) count += each.changed.size() + each.earlier.size();
+        if (count <= KEYS_MAX) return byFile;
         List<Map.Entry<String, KeyStatus>> all = new ArrayList<>();
         byFile.forEach((file, report) -> report.all().forEach(each -> all.add(Map.entry(file, each))));
-        if (all.size() <= KEYS_MAX) return byFile;
         all.sort(Comparator.comparingInt(each -> -each.getValue().effect().severity()));
         Set<Map.Entry<String, KeyStatus>> retained = new HashSet<>(all.subList(0, KEYS_MAX));
         Map<String, KeyReport> limited = new TreeMap<>();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class PackedKeys extends AbstractMap<String, String> {
     private static final int KEYS_MIN = 4_096;
     private static final int CHARACTERS_PER_KEY = 100;
+    private static final Map<String, String> NO_KEYS = new FrozenKeys(Map.of());
 
     private final String text;
     // Where each key and each value starts, and then the end of the text.
@@ -61,6 +62,7 @@ public final class PackedKeys extends AbstractMap<String, String> {
     public static long countCharacters(@Nullable Map<String, String> keys) {
         if (keys == null) return 0;
         if (keys instanceof PackedKeys packed) return packed.text.length();
+        if (keys instanceof FrozenKeys frozen) return frozen.countCharacters();
         long characters = 0;
         for (Map.Entry<String, String> each : keys.entrySet())
             characters += each.getKey().length() + each.getValue().length();
@@ -69,7 +71,8 @@ public final class PackedKeys extends AbstractMap<String, String> {
 
     /** Returns an unmodifiable copy in the same order. Packed keys and earlier copies are shared instead. */
     public static Map<String, String> copyOf(Map<String, String> keys) {
-        return keys instanceof PackedKeys || keys instanceof FrozenKeys ? keys : new FrozenKeys(keys);
+        if (keys instanceof PackedKeys || keys instanceof FrozenKeys) return keys;
+        return keys.isEmpty() ? NO_KEYS : new FrozenKeys(keys);
     }
 
     /** Returns the key and value at a position in document order. */

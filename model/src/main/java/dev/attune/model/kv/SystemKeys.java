@@ -13,7 +13,7 @@ public final class SystemKeys {
 
     /** Returns the system key {@code \0path}. The path starts with its owner's prefix, for example {@code file/}. */
     public static Bytes of(String path) {
-        return Bytes.utf8("\0" + path);
+        return join(path);
     }
 
     /** Returns the system key of the concatenated parts. A write builds dozens of keys, so this allocates only the result. */
@@ -25,7 +25,7 @@ public final class SystemKeys {
         for (String part : parts)
             for (int i = 0; i < part.length(); i++) {
                 char c = part.charAt(i);
-                if (c >= 0x80) return of(String.join("", parts));
+                if (c >= 0x80) return Bytes.utf8("\0" + String.join("", parts));
                 key[at++] = (byte) c;
             }
         return Bytes.wrap(key);

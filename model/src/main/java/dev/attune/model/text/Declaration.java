@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 final class Declaration {
     private static final int LENGTH_MAX = 200;
     private static final String START = "<?xml";
+    private static final Bytes START_BYTES = Bytes.utf8(START);
     private static final Pattern ENCODING = Pattern.compile(
             "<\\?xml\\s[^>]*?\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)[\"'][^>]*>.*", Pattern.DOTALL);
 
@@ -19,7 +20,7 @@ final class Declaration {
 
     /** Returns the declared charset, or UTF-8 if none is declared. */
     static Charset charset(String name, Bytes bytes) {
-        if (!bytes.startsWith(Bytes.utf8(START))) return StandardCharsets.UTF_8;
+        if (!bytes.startsWith(START_BYTES)) return StandardCharsets.UTF_8;
         byte[] head = Arrays.copyOf(bytes.unsafeArray(), Math.min(bytes.size(), LENGTH_MAX));
         Matcher matcher = ENCODING.matcher(new String(head, StandardCharsets.ISO_8859_1));
         if (!matcher.matches()) return StandardCharsets.UTF_8;

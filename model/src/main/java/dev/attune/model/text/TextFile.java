@@ -138,11 +138,14 @@ public final class TextFile {
     }
 
     private static TextFile of(String name, Bytes bytes) {
-        if (starts(bytes, 0xff, 0xfe, 0, 0) || starts(bytes, 0, 0, 0xfe, 0xff))
-            throw new UnreadableTextException(name, 1, 1, "UTF-32 (expected: " + SAVE + ")");
-        if (starts(bytes, 0xef, 0xbb, 0xbf)) return decoded(name, bytes, 3, StandardCharsets.UTF_8);
-        if (starts(bytes, 0xff, 0xfe)) return decoded(name, bytes, 2, StandardCharsets.UTF_16LE);
-        if (starts(bytes, 0xfe, 0xff)) return decoded(name, bytes, 2, StandardCharsets.UTF_16BE);
+        // Every byte order mark starts with zero or a byte outside ASCII.
+        if (!bytes.isEmpty() && bytes.at(0) <= 0) {
+            if (starts(bytes, 0xff, 0xfe, 0, 0) || starts(bytes, 0, 0, 0xfe, 0xff))
+                throw new UnreadableTextException(name, 1, 1, "UTF-32 (expected: " + SAVE + ")");
+            if (starts(bytes, 0xef, 0xbb, 0xbf)) return decoded(name, bytes, 3, StandardCharsets.UTF_8);
+            if (starts(bytes, 0xff, 0xfe)) return decoded(name, bytes, 2, StandardCharsets.UTF_16LE);
+            if (starts(bytes, 0xfe, 0xff)) return decoded(name, bytes, 2, StandardCharsets.UTF_16BE);
+        }
         if (looksLikeUtf16(bytes))
             throw new UnreadableTextException(
                     name, 1, 1, "looks like UTF-16 without a byte order mark (expected: " + SAVE + ")");

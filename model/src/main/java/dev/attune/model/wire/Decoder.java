@@ -87,6 +87,10 @@ public final class Decoder {
     }
 
     public Bytes bytes() {
+        if (position < end && buffer[position] == 0) {
+            position++;
+            return Bytes.EMPTY;
+        }
         return Bytes.wrap(byteArray());
     }
 
@@ -109,14 +113,18 @@ public final class Decoder {
 
     /** Reads UTF-8 text, and throws if it is malformed. */
     public String text() {
-        byte[] value = byteArray();
-        String lenient = new String(value, StandardCharsets.UTF_8);
+        long claimed = varint();
+        int length = within(claimed, remaining());
+        if (length == 0) return "";
+        int start = position;
+        position += length;
+        String lenient = new String(buffer, start, length, StandardCharsets.UTF_8);
         // Only a replacement character can stand for bytes that are not UTF-8.
         if (lenient.indexOf(0xFFFD) < 0) return lenient;
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
-                    .decode(java.nio.ByteBuffer.wrap(value))
+                    .decode(java.nio.ByteBuffer.wrap(buffer, start, length))
                     .toString();
         } catch (CharacterCodingException e) {
             throw new MalformedException("text: not UTF-8", e);

@@ -14,6 +14,9 @@ public final class Encoder {
     // A few small fields mostly follow a long value, and must not double the buffer.
     private static final int TAIL_BYTES = 32;
 
+    // Its length takes one byte. If it is ASCII, it is written without a temporary copy.
+    private static final int SHORT_TEXT_LENGTH = 127;
+
     private byte[] buffer;
     private int size;
 
@@ -37,7 +40,7 @@ public final class Encoder {
 
     /** Writes {@code value} as LEB128: 1 byte for 0..127, up to 10 for negative ones. */
     public Encoder varint(long value) {
-        ensure(10);
+        ensure(sizeOf(value));
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             buffer[size++] = (byte) (rest | 0x80);
@@ -45,6 +48,16 @@ public final class Encoder {
         }
         buffer[size++] = (byte) rest;
         return this;
+    }
+
+    /** Returns the number of bytes that {@link #varint} writes. */
+    public static int sizeOf(long value) {
+        return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
+    }
+
+    /** Returns the number of bytes that {@link #bytes(Bytes)} writes. */
+    public static int sizeOf(Bytes value) {
+        return sizeOf(value.size()) + value.size();
     }
 
     /** Writes 8 bytes, big-endian. */
@@ -71,7 +84,17 @@ public final class Encoder {
     }
 
     public Encoder text(String value) {
-        return bytes(value.getBytes(StandardCharsets.UTF_8));
+        int length = value.length();
+        if (length > SHORT_TEXT_LENGTH) return bytes(value.getBytes(StandardCharsets.UTF_8));
+        ensure(1 + length);
+        for (int i = 0; i < length; i++) {
+            char c = value.charAt(i);
+            if (c >= 0x80) return bytes(value.getBytes(StandardCharsets.UTF_8));
+            buffer[size + 1 + i] = (byte) c;
+        }
+        buffer[size] = (byte) length;
+        size += 1 + length;
+        return this;
     }
 
     /** Writes bytes without a length prefix. */
@@ -86,8 +109,9 @@ public final class Encoder {
         return size;
     }
 
+    /** Returns what was written so far. A full buffer is not copied, since any further write replaces it. */
     public byte[] toArray() {
-        return Arrays.copyOf(buffer, size);
+        return size == buffer.length ? buffer : Arrays.copyOf(buffer, size);
     }
 
     /** Returns what was written so far, without copying it. */

@@ -27,6 +27,9 @@ public final class KvCodec {
     private static final int DELETE = 3;
     private static final int TXN = 4;
 
+    private static final Compare.Target[] TARGETS = Compare.Target.values();
+    private static final Compare.Relation[] RELATIONS = Compare.Relation.values();
+
     private KvCodec() {}
 
     public static Encoder write(Encoder out, Operation operation) {
@@ -70,6 +73,33 @@ public final class KvCodec {
                 return out;
             }
         });
+    }
+
+    /** Returns the number of bytes that {@link #write(Encoder, Operation)} writes. */
+    public static int sizeOf(Operation operation) {
+        if (operation instanceof Operation.Put put)
+            return 4 + Encoder.sizeOf(put.key()) + Encoder.sizeOf(put.value()) + Encoder.sizeOf(put.leaseId());
+        if (operation instanceof Operation.Delete delete) return 2 + sizeOf(delete.range());
+        if (!(operation instanceof Operation.Txn txn))
+            return write(new Encoder(), operation).size();
+        int size = 1 + Encoder.sizeOf(txn.compares().size());
+        for (Compare each : txn.compares())
+            size += 2
+                    + sizeOf(each.range())
+                    + (each.target() == Compare.Target.VALUE
+                            ? Encoder.sizeOf(each.value())
+                            : Encoder.sizeOf(each.number()));
+        return size + sizeOf(txn.then()) + sizeOf(txn.otherwise());
+    }
+
+    private static int sizeOf(List<Operation> branch) {
+        int size = Encoder.sizeOf(branch.size());
+        for (int i = 0; i < branch.size(); i++) size += sizeOf(branch.get(i));
+        return size;
+    }
+
+    private static int sizeOf(KeyRange range) {
+        return Encoder.sizeOf(range.start()) + Encoder.sizeOf(range.end());
     }
 
     public static Operation readOperation(Decoder in) {
@@ -206,8 +236,8 @@ public final class KvCodec {
 
     public static Compare readCompare(Decoder in) {
         KeyRange range = readKeyRange(in);
-        Compare.Target target = in.enumValue(Compare.Target.values());
-        Compare.Relation relation = in.enumValue(Compare.Relation.values());
+        Compare.Target target = in.enumValue(TARGETS);
+        Compare.Relation relation = in.enumValue(RELATIONS);
         return target == Compare.Target.VALUE
                 ? new Compare(range, target, relation, 0, in.bytes())
                 : new Compare(range, target, relation, in.varint(), Bytes.EMPTY);
@@ -241,6 +271,7 @@ public final class KvCodec {
 
     private static <T> List<T> list(Decoder in, int bytesEach, Function<Decoder, T> read) {
         int count = in.addObjects(in.count(bytesEach));
+        if (count == 0) return List.of();
         List<T> all = new ArrayList<>(count);
         for (int i = 0; i < count; i++) all.add(read.apply(in));
         return all;

@@ -19,7 +19,9 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.AlphaChars;
 import net.jqwik.api.constraints.Size;
+import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 
 class KvCodecTest {
@@ -29,6 +31,32 @@ class KvCodecTest {
 
         assertThat(KvCodec.readOperation(in)).isEqualTo(operation);
         in.expectEnd();
+    }
+
+    @Property(seed = "4711")
+    void sizeOfAnOperation_isThatOfItsEncoding(@ForAll("operations") Operation operation) {
+        assertThat(KvCodec.sizeOf(operation))
+                .isEqualTo(KvCodec.write(new Encoder(), operation).size());
+    }
+
+    @Property(seed = "4711")
+    void text_isWrittenAsItsUtf8Bytes(@ForAll @StringLength(max = 140) @AlphaChars String ascii, @ForAll String any) {
+        for (String each : List.of(ascii, any, ascii + any)) {
+            byte[] written = new Encoder(0).text(each).toArray();
+
+            assertThat(written).isEqualTo(new Encoder().bytes(Bytes.utf8(each)).toArray());
+            assertThat(new Decoder(written).text()).isEqualTo(Bytes.utf8(each).toUtf8());
+        }
+    }
+
+    @Test
+    void arrayOfAFullEncoder_isNotChangedByLaterWrites() {
+        Encoder out = new Encoder(16).fixed64(1).fixed64(2);
+        byte[] full = out.toArray();
+
+        out.text("more").varint(7);
+
+        assertThat(full).isEqualTo(new Encoder().fixed64(1).fixed64(2).toArray());
     }
 
     @Property(seed = "4711")

@@ -1,7 +1,6 @@
 package dev.attune.storage.revisions;
 
 import dev.attune.model.Bytes;
-import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -22,7 +21,8 @@ record CheckedRecord(int check, Bytes bytes) {
 
     private static int checkOf(long revision, int sub, Bytes bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(ByteBuffer.allocate(12).putLong(revision).putInt(sub).flip());
+        for (int shift = 56; shift >= 0; shift -= 8) crc.update((int) (revision >>> shift));
+        for (int shift = 24; shift >= 0; shift -= 8) crc.update(sub >>> shift);
         crc.update(bytes.unsafeArray());
         return (int) crc.getValue();
     }

@@ -33,8 +33,14 @@ public record AuditLink(long number, long revision, String previous, String hash
 
     /** Returns the hash of a link to an encoded record. */
     public static String computeHash(String previous, long number, long revision, Bytes record) {
-        return Digests.sha256(
-                Bytes.utf8(previous + "\n" + number + "\n" + revision + "\n").concat(record));
+        StringBuilder head = new StringBuilder(previous.length() + 24);
+        head.append(previous)
+                .append('\n')
+                .append(number)
+                .append('\n')
+                .append(revision)
+                .append('\n');
+        return Digests.sha256(Bytes.utf8(head.toString()), record);
     }
 
     /** Returns the store key. */

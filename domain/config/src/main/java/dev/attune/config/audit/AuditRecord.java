@@ -8,6 +8,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +35,15 @@ public record AuditRecord(
     private static final String FOLDER = "audit/waiting/";
     private static final int FOLDER_BYTES = SystemKeys.of(FOLDER).size();
     private static final int TIME_DIGITS = 15;
-    // The last field. No string can contain this, because JSON escapes its quotes.
-    private static final byte[] WRITE_FIELD = ",\"write\":".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] NOT_AWAITED = "\"awaited\":false".getBytes(StandardCharsets.UTF_8);
+    // No string can contain these, because JSON escapes its quotes. The write is the last field.
+    private static final byte[] WRITE_FIELD = toBytes(",'write':");
+    private static final byte[] NOT_AWAITED = toBytes("'awaited':false");
+    private static final byte[] WHO_FIELD = toBytes("'who':'");
+    private static final byte[] ADDRESS_START = toBytes("'file':{");
+    private static final byte[] RELEASE_ACTION = toBytes("'action':'RELEASE'");
+    private static final byte[][] ADDRESS_FIELDS = {
+        toBytes("'environment':'"), toBytes("'application':'"), toBytes("'cluster':'"), toBytes("'file':'")
+    };
 
     public AuditRecord(String id, long timeMillis, String who, String action, String target, String detail) {
         this(id, timeMillis, who, action, target, detail, null);
@@ -80,7 +87,7 @@ public record AuditRecord(
 
     /** Works like {@link #withWrite} on an encoded record, without decoding it. */
     public static Bytes setWrite(Bytes encoded, WriteRecord write) {
-        int present = find(encoded, WRITE_FIELD);
+        int present = find(encoded, WRITE_FIELD, 0);
         int head = present < 0 ? encoded.size() - 1 : present;
         byte[] field = Records.write(write).unsafeArray();
         byte[] json = Arrays.copyOf(encoded.unsafeArray(), head + WRITE_FIELD.length + field.length + 1);
@@ -92,13 +99,43 @@ public record AuditRecord(
 
     /** Returns whether an encoded record has a write whose outcome no instance decides, without decoding it. */
     public static boolean hasUncheckedWrite(Bytes encoded) {
-        return find(encoded, NOT_AWAITED) >= 0;
+        return find(encoded, NOT_AWAITED, 0) >= 0;
     }
 
-    private static int find(Bytes json, byte[] part) {
+    /** The author and the address of an ordinary release. */
+    public record SingleRelease(String who, String file) {}
+
+    /** Reads the most common write from an encoded record without decoding it. Empty for any other record, and if the author needs escapes. */
+    public static Optional<SingleRelease> findSingleRelease(Bytes encoded) {
+        int write = find(encoded, WRITE_FIELD, 0);
+        int address = write < 0 ? -1 : find(encoded, ADDRESS_START, write);
+        if (address < 0 || find(encoded, ADDRESS_START, address + 1) >= 0 || find(encoded, RELEASE_ACTION, write) < 0)
+            return Optional.empty();
+        String who = readText(encoded, WHO_FIELD, 0);
+        if (who.indexOf('\\') >= 0) return Optional.empty();
+        String[] names = new String[ADDRESS_FIELDS.length];
+        for (int i = 0; i < names.length; i++) names[i] = readText(encoded, ADDRESS_FIELDS[i], address);
+        return Optional.of(new SingleRelease(who, String.join("/", names)));
+    }
+
+    /** Returns the next value of a field up to its first quote, with any escapes as they are written. */
+    private static String readText(Bytes json, byte[] field, int from) {
+        int start = find(json, field, from) + field.length;
+        int end = start;
+        while (json.at(end) != '"') end++;
+        return new String(json.unsafeArray(), start, end - start, StandardCharsets.UTF_8);
+    }
+
+    private static byte[] toBytes(String json) {
+        return json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static int find(Bytes json, byte[] part, int from) {
         byte[] all = json.unsafeArray();
-        for (int at = 0; at + part.length <= all.length; at++)
-            if (all[at] == part[0] && Arrays.equals(all, at, at + part.length, part, 0, part.length)) return at;
+        for (int at = from; at + part.length <= all.length; at++)
+            if (all[at] == part[0]
+                    && all[at + 2] == part[2]
+                    && Arrays.equals(all, at, at + part.length, part, 0, part.length)) return at;
         return -1;
     }
 

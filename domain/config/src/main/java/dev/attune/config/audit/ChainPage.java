@@ -68,7 +68,10 @@ public record ChainPage(long first, String previous, List<Entry> entries) {
 
     public Bytes encode() {
         HexFormat hex = HexFormat.of();
-        Encoder out = new Encoder().varint(first).bytes(hex.parseHex(previous)).varint(entries.size());
+        Encoder out = new Encoder(64 + 80 * entries.size())
+                .varint(first)
+                .bytes(hex.parseHex(previous))
+                .varint(entries.size());
         for (Entry each : entries) out.text(each.id()).bytes(hex.parseHex(each.hash()));
         return out.toBytes();
     }

@@ -12,9 +12,10 @@ import java.util.Locale;
  */
 public record ScheduledRelease(long atMillis, String environment, String id) {
     private static final String FOLDER = "change-due/";
+    private static final KeyRange ALL = KeyRange.prefix(SystemKeys.of(FOLDER));
 
     public static KeyRange all() {
-        return KeyRange.prefix(SystemKeys.of(FOLDER));
+        return ALL;
     }
 
     public static ScheduledRelease parse(Bytes key) {

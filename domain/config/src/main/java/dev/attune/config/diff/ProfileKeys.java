@@ -18,15 +18,20 @@ public final class ProfileKeys {
     public static Optional<Map<String, String>> read(String file, Format format, Bytes content, ParseLimits limits) {
         if (!format.hasKeys()) return Optional.empty();
         try {
-            Document document = Document.stored(file, format, content, limits);
-            if (document.keys() == null) return Optional.empty();
-            Map<String, String> values = new TreeMap<>();
-            for (Part part : document.documents())
-                part.keys()
-                        .forEach((key, value) -> values.put(part.isForAll() ? key : part.scope() + ":" + key, value));
-            return Optional.of(values);
+            return read(Document.stored(file, format, content, limits));
         } catch (InvalidDocumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the values of a parsed content in a new sorted map; empty if it has no keys. */
+    public static Optional<Map<String, String>> read(Document document) {
+        if (document.keys() == null) return Optional.empty();
+        Map<String, String> values = new TreeMap<>();
+        for (Part part : document.documents()) {
+            String prefix = part.isForAll() ? "" : part.scope() + ":";
+            part.keys().forEach((key, value) -> values.put(prefix.concat(key), value));
+        }
+        return Optional.of(values);
     }
 }

@@ -12,10 +12,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the keys of a file with their types, comments and positions. */
 public final class KeyOutline {
@@ -42,7 +44,11 @@ public final class KeyOutline {
             String comment,
             String profile,
             TextPosition start,
-            TextPosition end) {}
+            TextPosition end) {
+        public Value toValue() {
+            return new Value(profile, key, type, literal);
+        }
+    }
 
     private final KeyEditor editor;
     private final Pattern comments;
@@ -78,6 +84,28 @@ public final class KeyOutline {
             });
         }
         return entries;
+    }
+
+    /** The part of an {@link Entry} that decides whether two values are the same. */
+    public record Value(String profile, String key, LiteralType type, String literal) {}
+
+    /** Returns the values of {@link #of} without scanning the text; empty if the parser has not noted the {@link Document#literals}. */
+    public static Optional<List<Value>> findValues(Document file) {
+        List<@Nullable String> literals = file.literals();
+        if (literals == null) return Optional.empty();
+        List<Value> values = new ArrayList<>(literals.size());
+        DerivedMemoryLimit memory = file.limits().limit("Listing the keys", 12);
+        for (Part part : file.documents()) {
+            String scope = part.scope();
+            part.keys().forEach((key, value) -> {
+                String literal = literals.get(values.size());
+                memory.count((long) ENTRY_BYTES + key.length() + value.length());
+                if (literal == null) values.add(new Value(scope, key, LiteralType.STRING, value));
+                else if (literal.equals("[]")) values.add(new Value(scope, key, LiteralType.LIST, literal));
+                else values.add(new Value(scope, key, YamlEditor.classifyPlain(literal), literal));
+            });
+        }
+        return Optional.of(values);
     }
 
     private static String unifyLineEnds(String text) {

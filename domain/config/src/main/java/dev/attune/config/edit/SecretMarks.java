@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the plaintext after each {@code {secret}} mark with its ciphertext, or refuses the file. No mark is left in
@@ -60,8 +61,9 @@ public final class SecretMarks {
             String file, Format format, Bytes content, UnaryOperator<String> encrypt, ParseLimits limits) {
         if (format == Format.BINARY) return Document.read(file, format, encryptBinary(content, encrypt), limits);
         Document document = encryptMarked(file, format, content, encrypt, limits);
+        if (document.text().indexOf('{') < 0) return document;
         Matcher misspelled = OTHER_CASE.matcher(document.text());
-        if (document.text().indexOf('{') >= 0 && misspelled.find())
+        if (misspelled.find())
             throw TextPosition.of(document.text(), misspelled.start())
                     .invalid(
                             misspelled.group() + " is not a mark, so the value would be stored in plaintext (expected: "
@@ -82,7 +84,7 @@ public final class SecretMarks {
                 .replaceAll(line -> Matcher.quoteReplacement(line.group().replace(MARK, hidden))));
         // A line of a multi-line value can look like a comment.
         if (decoded.text().contains(hidden)
-                || parse(file, format, renamed, decoded.text(), limits).values().stream()
+                || parse(file, format, renamed, null, decoded.text(), limits).values().stream()
                         .anyMatch(value -> value.contains(hidden)))
             return encrypt(file, format, content, encrypt, limits);
         String encrypted = encrypt(file, format, renamed, encrypt, limits).text();
@@ -138,13 +140,15 @@ public final class SecretMarks {
             String file, Format format, Bytes content, UnaryOperator<String> encrypt, ParseLimits limits) {
         TextFile decoded = decode(file, content);
         String text = decoded.text();
-        Matcher whole = WHOLE_FILE.matcher(text);
-        if (whole.lookingAt())
-            return Document.read(file, format, decoded.encoded(encrypt.apply(text.substring(whole.end()))), limits);
+        if (text.startsWith(MARK)) {
+            String plaintext = WHOLE_FILE.matcher(text).replaceFirst("");
+            return Document.read(file, format, decoded.encoded(encrypt.apply(plaintext)), limits);
+        }
         if (!format.hasKeys())
-            return Document.read(
-                    file, format, hasMark(text) ? decoded.encoded(encryptLines(text, encrypt)) : content, limits);
-        Document document = parse(file, format, content, text, limits);
+            return hasMark(text)
+                    ? Document.read(file, format, decoded.encoded(encryptLines(text, encrypt)), limits)
+                    : Document.read(file, format, content, text, limits);
+        Document document = parse(file, format, content, text, text, limits);
         if (format == Format.PROPERTIES && hasMark(text)) requirePropertiesEnd(text);
         // A value that starts with the mark is a secret however the format spells it.
         boolean marked = hasMark(text) || document.values().stream().anyMatch(value -> value.startsWith(MARK));
@@ -244,9 +248,10 @@ public final class SecretMarks {
     }
 
     /** Parsers quote the input they stop at, so their message is dropped when that may be a secret. */
-    private static Document parse(String file, Format format, Bytes content, String text, ParseLimits limits) {
+    private static Document parse(
+            String file, Format format, Bytes content, @Nullable String decoded, String text, ParseLimits limits) {
         try {
-            return Document.read(file, format, content, limits);
+            return Document.read(file, format, content, decoded, limits);
         } catch (InvalidDocumentException e) {
             boolean nearMark = text.lines()
                     .skip(Math.max(0, e.line() - 2))

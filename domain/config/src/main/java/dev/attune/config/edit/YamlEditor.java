@@ -172,6 +172,10 @@ final class YamlEditor extends KeyEditor {
 
     @Override
     LiteralType classify(String literal) {
+        return classifyPlain(literal);
+    }
+
+    static LiteralType classifyPlain(String literal) {
         return literal.equals(literal.strip())
                 ? TYPES.getOrDefault(RESOLVER.resolve(NodeId.scalar, literal, true), LiteralType.STRING)
                 : LiteralType.STRING;

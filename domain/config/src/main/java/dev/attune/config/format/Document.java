@@ -31,17 +31,19 @@ public final class Document {
     private final Function<UnaryOperator<JsonNode>, Map<String, JsonNode>> structure;
     private final Set<String> suppliedSecrets;
     private @Nullable Map<String, JsonNode> trees;
-    private @Nullable Object derived;
+    private @Nullable Map<Class<?>, Object> derived;
+    private @Nullable List<@Nullable String> literals;
     private boolean repeatsKeys;
 
-    private Document(String file, Format format, Bytes bytes, boolean isNew, ParseLimits limits) {
+    private Document(
+            String file, Format format, Bytes bytes, @Nullable String decoded, boolean isNew, ParseLimits limits) {
         limits.announce(TEXT_WEIGHT * bytes.size());
         this.limits = limits;
         this.file = file;
         this.bytes = bytes;
         this.format = format;
         this.suppliedSecrets = Set.of();
-        this.text = format == Format.BINARY && !SecretSyntax.isOneEncryptedValue(bytes) ? "" : Documents.decode(bytes);
+        this.text = decoded != null ? decoded : decode(format, bytes);
         Format syntax = SecretSyntax.isEncryptedFile(text) ? Format.TEXT : format;
         switch (syntax) {
             case PROPERTIES -> {
@@ -57,7 +59,9 @@ public final class Document {
                 List<YamlDocument.Root> roots = YamlDocument.read(text, limits);
                 if (isNew) YamlDocument.refuseMistypedKeys(roots);
                 FlatKeys.Size size = new FlatKeys.Size(limits);
-                List<Part> read = YamlDocument.parts(roots, YamlScalar::text, size);
+                YamlDocument.Flattened flattened = YamlDocument.flatten(roots, YamlScalar::text, size);
+                List<Part> read = flattened.parts();
+                literals = flattened.literals();
                 repeatsKeys = size.repeatsKeys();
                 parts = read;
                 // The nodes take many times the memory of the keys, so they are not retained.
@@ -87,7 +91,7 @@ public final class Document {
                 };
             }
         }
-        if (!limits.delivery()) countScopes();
+        if (!limits.delivery() && !parts.isEmpty()) countScopes();
         if (isNew) requireConditions();
         keys = syntax.hasKeys() ? Part.merged(parts) : null;
     }
@@ -105,7 +109,12 @@ public final class Document {
         this.keys = parsed.keys;
         this.structure = structure;
         this.repeatsKeys = parsed.repeatsKeys;
+        this.literals = parsed.literals;
         this.suppliedSecrets = suppliedSecrets;
+    }
+
+    private static String decode(Format format, Bytes bytes) {
+        return format == Format.BINARY && !SecretSyntax.isOneEncryptedValue(bytes) ? "" : Documents.decode(bytes);
     }
 
     private List<Part> whole(Map<String, String> all) {
@@ -146,8 +155,13 @@ public final class Document {
 
     /** Reads a new content within limits. A node must use the methods that take its limits. */
     public static Document read(String file, Format format, Bytes bytes, ParseLimits limits) {
+        return read(file, format, bytes, null, limits);
+    }
+
+    /** @param decoded the result of {@link Documents#decode} for a format that is not binary; null if the caller does not have it */
+    public static Document read(String file, Format format, Bytes bytes, @Nullable String decoded, ParseLimits limits) {
         try {
-            return new Document(file, format, bytes, true, limits);
+            return new Document(file, format, bytes, decoded, true, limits);
         } catch (InvalidDocumentException e) {
             throw OddCharacters.named(e, TextFile.shown(bytes));
         }
@@ -174,7 +188,7 @@ public final class Document {
 
     /** Reads a stored content in a declared format within limits. */
     public static Document stored(String file, Format format, Bytes bytes, ParseLimits limits) {
-        return new Document(file, format, bytes, false, limits);
+        return new Document(file, format, bytes, null, false, limits);
     }
 
     /** Reads a stored content. An invalid one, which the rules of an earlier version may have allowed, has no keys. */
@@ -211,12 +225,30 @@ public final class Document {
         return stored(file, format, content, limits);
     }
 
-    /** Returns something that is expensive to compute from this content. Only the last result is retained, and no {@link #copy} has it. */
+    /** Returns something that is expensive to compute from this content. One result of each type is retained, and no {@link #copy} has it. */
     public <T> T derive(Class<T> type, Function<Document, T> compute) {
-        if (type.isInstance(derived)) return type.cast(derived);
-        T made = compute.apply(this);
-        derived = made;
-        return made;
+        Map<Class<?>, Object> known = derived;
+        if (known == null) derived = known = new LinkedHashMap<>();
+        if (!known.containsKey(type)) known.put(type, compute.apply(this));
+        return type.cast(Objects.requireNonNull(known.get(type)));
+    }
+
+    /**
+     * Returns how each of the {@link #values} is written, with null for a string. The list is null unless the parser knows that, which it does
+     * for YAML without aliases, tags, merges and repeated keys.
+     */
+    public @Nullable List<@Nullable String> literals() {
+        return literals;
+    }
+
+    /** Returns true if {@link #read} would accept this stored content too. A result of false is not certain. */
+    public boolean isValidAsNew() {
+        try {
+            requireConditions();
+            return parts.stream().noneMatch(each -> each.keys().isEmpty());
+        } catch (InvalidDocumentException e) {
+            return false;
+        }
     }
 
     /** Returns the limits that it was read with. */
@@ -280,7 +312,8 @@ public final class Document {
     /** Returns the {@link #documents} with YAML's booleans, such as an unquoted {@code on}, as {@code true} or {@code false}. */
     public List<Part> normalizeBooleans() {
         if (format != Format.YAML || values().stream().noneMatch(YamlScalar::isBooleanSynonym)) return parts;
-        return YamlDocument.parts(YamlDocument.read(text, limits), YamlScalar::normalize, new FlatKeys.Size(limits));
+        return YamlDocument.flatten(YamlDocument.read(text, limits), YamlScalar::normalize, new FlatKeys.Size(limits))
+                .parts();
     }
 
     /**
@@ -301,8 +334,9 @@ public final class Document {
 
     /** Returns the values of all documents, including the profile-specific ones. */
     public List<String> values() {
+        if (parts.isEmpty()) return List.of();
         List<String> values = new ArrayList<>(keys == null ? 0 : keys.size());
-        for (Part each : parts) values.addAll(each.keys().values());
+        for (Part each : parts) each.keys().forEach((key, value) -> values.add(value));
         return Collections.unmodifiableList(values);
     }
 

@@ -127,6 +127,10 @@ final class FlatKeys {
         return parent + "[" + index + "]";
     }
 
+    boolean repeatsKeys() {
+        return size.repeatsKeys;
+    }
+
     Map<String, String> toMap() {
         return keys;
     }

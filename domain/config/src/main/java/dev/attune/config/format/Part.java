@@ -1,7 +1,7 @@
 package dev.attune.config.format;
 
 import dev.attune.model.config.MergedKeys;
-import java.util.Collections;
+import dev.attune.model.config.PackedKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +20,14 @@ public record Part(Map<String, String> keys, int start, int end) {
     private static final String PLATFORM = ACTIVATE + "on-cloud-platform";
 
     public Part {
-        keys = Collections.unmodifiableMap(new LinkedHashMap<>(keys));
+        keys = PackedKeys.copyOf(keys);
     }
 
     /** Returns the value of {@code spring.config.activate.on-profile}; empty if the document is for all profiles. */
     public String profiles() {
         String one = keys.get(PROFILES);
         if (one != null) return one;
+        if (!keys.containsKey(PROFILES + "[0]")) return "";
         StringBuilder all = new StringBuilder();
         for (int i = 0; keys.containsKey(PROFILES + "[" + i + "]"); i++)
             all.append(i > 0 ? "," : "").append(keys.get(PROFILES + "[" + i + "]"));
@@ -35,7 +36,7 @@ public record Part(Map<String, String> keys, int start, int end) {
 
     /** Returns the condition as one name: the profiles, then {@code @} and the cloud platform if there is one. */
     public String scope() {
-        return profiles() + (keys.containsKey(PLATFORM) ? "@" + keys.get(PLATFORM) : "");
+        return keys.containsKey(PLATFORM) ? profiles() + "@" + keys.get(PLATFORM) : profiles();
     }
 
     /** Returns the keys that give a document this {@link #scope}. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,8 @@ final class YamlDocument {
     private final Function<ScalarNode, String> spelling;
     // Bounds the work of aliases of aliases, which FlatKeys alone would only see at the leaves.
     private int visitsLeft = 1_000_000;
+    private final List<@Nullable String> literals = new ArrayList<>();
+    private boolean hasMerge;
     // The position to report for errors while an alias is being followed; otherwise null.
     private @Nullable TextPosition alias;
 
@@ -59,8 +62,15 @@ final class YamlDocument {
         this.keys = keys;
     }
 
-    /** The root node of one document, and its offsets in the text. */
-    record Root(@Nullable Node node, int start, int end) {}
+    /**
+     * The root node of one document, and its offsets in the text.
+     *
+     * @param direct whether the file has neither an alias nor a tag up to the end of this document
+     */
+    record Root(@Nullable Node node, int start, int end, boolean direct) {}
+
+    /** The documents of a file, and {@link Document#literals}. */
+    record Flattened(List<Part> parts, @Nullable List<@Nullable String> literals) {}
 
     /** Returns the non-empty documents, or a single root without a node if there are none. */
     static List<Root> read(String text, ParseLimits limits) {
@@ -88,14 +98,18 @@ final class YamlDocument {
         }
     }
 
-    static List<Part> parts(List<Root> roots, Function<ScalarNode, String> spelling, FlatKeys.Size size) {
+    static Flattened flatten(List<Root> roots, Function<ScalarNode, String> spelling, FlatKeys.Size size) {
         List<Part> parts = new ArrayList<>();
+        List<@Nullable String> literals = new ArrayList<>();
+        boolean direct = true;
         for (Root each : roots) {
             YamlDocument document = new YamlDocument(new FlatKeys(size), spelling, size.limits());
             if (each.node != null) document.node(each.node, "", 1);
             parts.add(new Part(document.keys.toMap(), each.start, each.end));
+            literals.addAll(document.literals);
+            direct &= each.direct && !document.hasMerge;
         }
-        return parts;
+        return new Flattened(parts, direct && !size.repeatsKeys() ? Collections.unmodifiableList(literals) : null);
     }
 
     /** Refuses a document such as {@code port:8080}, which YAML reads as one string although a key was meant. */
@@ -175,10 +189,10 @@ final class YamlDocument {
                 int start = parser.start();
                 int end = composer.checkNode() ? parser.next() : text.length();
                 if (node instanceof ScalarNode scalar && scalar.getTag().equals(Tag.NULL)) continue;
-                roots.add(new Root(node, start, end));
+                roots.add(new Root(node, start, end, !parser.hasAliasOrTag()));
                 Documents.requireFew(roots, place(node.getStartMark()));
             }
-            return roots.isEmpty() ? List.of(new Root(null, 0, text.length())) : roots;
+            return roots.isEmpty() ? List.of(new Root(null, 0, text.length(), false)) : roots;
         } catch (IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e) {
             // The parser throws these for some malformed tags and escapes, instead of reporting a syntax error.
             throw new YAMLException("not valid YAML (a malformed tag or escape)", e);
@@ -202,12 +216,12 @@ final class YamlDocument {
                 below(value.node, value.mark, FlatKeys.child(path, name, place), depth);
             });
         } else if (node instanceof SequenceNode sequence) {
-            if (sequence.getValue().isEmpty()) leaf(path, "", at(node));
+            if (sequence.getValue().isEmpty()) leaf(path, "", "[]", at(node));
             int index = 0;
             for (Node each : sequence.getValue())
                 below(each, sequence.getStartMark(), FlatKeys.element(path, index++), depth);
         } else if (node instanceof ScalarNode scalar) {
-            leaf(path, spelling.apply(scalar), at(node));
+            leaf(path, spelling.apply(scalar), YamlScalar.isString(scalar) ? null : scalar.getValue(), at(node));
         }
     }
 
@@ -219,8 +233,10 @@ final class YamlDocument {
         alias = before;
     }
 
-    private void leaf(String path, String value, TextPosition place) {
-        if (!path.isEmpty()) keys.addOrOverride(path, value, place);
+    private void leaf(String path, String value, @Nullable String literal, TextPosition place) {
+        if (path.isEmpty()) return;
+        keys.addOrOverride(path, value, place);
+        if (!keys.repeatsKeys()) literals.add(literal);
     }
 
     /** A map entry, with its name as written and the position of that name. */
@@ -236,6 +252,7 @@ final class YamlDocument {
             if (!(name instanceof ScalarNode scalar))
                 throw at(name).invalid("a list or map as a key (expected: plain text)");
             if (scalar.getTag().equals(Tag.MERGE)) {
+                hasMerge = true;
                 merge(tuple.getValueNode(), merged, name.getStartMark(), depth + 1);
                 continue;
             }

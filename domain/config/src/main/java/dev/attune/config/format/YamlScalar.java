@@ -22,6 +22,8 @@ public final class YamlScalar {
     private static final Set<String> TRUE = Set.of("true", "yes", "on");
     private static final Pattern BOOLEAN_SYNONYM = Pattern.compile("(?i:yes|no|on|off)|True|TRUE|False|FALSE");
 
+    private static final Set<Tag> OTHER_TYPES = Set.of(Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.TIMESTAMP);
+
     private YamlScalar() {}
 
     static String text(ScalarNode scalar) {
@@ -36,6 +38,10 @@ public final class YamlScalar {
             // The value has an explicit number tag, but is not a number.
             return value;
         }
+    }
+
+    static boolean isString(ScalarNode scalar) {
+        return !OTHER_TYPES.contains(scalar.getTag());
     }
 
     /** Returns the text, with a boolean as {@code true} or {@code false}. */

@@ -1,6 +1,7 @@
 package dev.attune.config.format;
 
 import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.DocumentStartEvent;
 import org.yaml.snakeyaml.events.Event;
@@ -21,6 +22,7 @@ final class YamlStarts implements Parser {
     private int offset;
     private int start;
     private int nodes;
+    private boolean indirect;
     private final ParseLimits limits;
     private final TreeBudget budget;
     private final DerivedMemoryLimit tags;
@@ -36,6 +38,11 @@ final class YamlStarts implements Parser {
     /** Returns the offset after the {@code ---} of the document that was read last, or 0 if it has none. */
     int start() {
         return start;
+    }
+
+    /** Returns whether an alias or a tag has occurred so far. */
+    boolean hasAliasOrTag() {
+        return indirect;
     }
 
     /** Returns the offset of the next document, including its {@code ---}. */
@@ -64,6 +71,7 @@ final class YamlStarts implements Parser {
         if (event instanceof CollectionStartEvent) budget.countContainers(1);
         else if (event instanceof NodeEvent) limits.announce(NODE_BYTES);
         tags.count(measureTag(event));
+        indirect |= event instanceof AliasEvent || measureTag(event) > 0;
         if (event instanceof DocumentStartEvent begins && begins.getExplicit()) start = offset(begins.getEndMark());
         return event;
     }

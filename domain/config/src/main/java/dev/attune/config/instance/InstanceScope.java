@@ -27,6 +27,6 @@ public record InstanceScope(String environment, String application) {
 
     /** Returns the part of a key that selects this scope. */
     public String toPrefix() {
-        return environment + "/" + (application.isEmpty() ? "" : application + "/");
+        return application.isEmpty() ? environment.concat("/") : String.join("/", environment, application, "");
     }
 }

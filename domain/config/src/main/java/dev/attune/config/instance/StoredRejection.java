@@ -7,6 +7,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,14 +25,14 @@ public record StoredRejection(List<String> overlays, String file, long release, 
 
     /** Returns the first release that an instance rejects. */
     public static Optional<StoredRejection> find(InstanceRecord instance) {
-        return instance.states().entrySet().stream()
-                .filter(each -> !each.getValue().applied() && instance.offered().containsKey(each.getKey()))
-                .findFirst()
-                .map(each -> new StoredRejection(
+        for (Map.Entry<String, InstanceRecord.State> each : instance.states().entrySet())
+            if (!each.getValue().applied() && instance.offered().containsKey(each.getKey()))
+                return Optional.of(new StoredRejection(
                         Lookup.order(instance.spec().cluster(), instance.spec().dataCentre()),
                         each.getKey(),
                         each.getValue().release(),
                         each.getValue().reason()));
+        return Optional.empty();
     }
 
     /** Returns whether this is the rejection of a release. */

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -16,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class ElementCounter {
     private static final int NO_PARENT = -1;
-    private static final Pattern INDEX = Pattern.compile("\\[(\\d{1,9})]");
+    private static final int INDEX_DIGITS_MAX = 9;
     private static final Pattern SECTION = Pattern.compile("\\[[^]]++]++");
 
     private final Map<Element, Integer> ids = new LinkedHashMap<>();
@@ -36,7 +35,7 @@ final class ElementCounter {
     Map<Integer, Integer> count(Document content) {
         Map<Integer, Integer> counts = new LinkedHashMap<>();
         if (content.keys() == null) countLines(content.text(), counts);
-        else countKeys(KeyedText.of(content), counts);
+        else countKeys(KeyedValues.of(content), counts);
         return counts;
     }
 
@@ -55,16 +54,20 @@ final class ElementCounter {
         });
     }
 
-    private void countKeys(KeyedText content, Map<Integer, Integer> counts) {
+    private void countKeys(KeyedValues content, Map<Integer, Integer> counts) {
         Node root = new Node();
         content.entries().forEach((key, entry) -> {
             String path = key.profile() + ":" + key.key();
             Node node = root;
             int from = 0;
-            for (Matcher index = INDEX.matcher(path); index.find(); from = index.end())
+            for (int open = path.indexOf('['); open >= 0; open = path.indexOf('[', open + 1)) {
+                int end = ScopedKey.findIndexEnd(path, open);
+                if (end < 0 || end - open - 1 > INDEX_DIGITS_MAX) continue;
                 node = node.lists
-                        .computeIfAbsent(path.substring(from, index.start()), name -> new TreeMap<>())
-                        .computeIfAbsent(Integer.valueOf(index.group(1)), number -> new Node());
+                        .computeIfAbsent(path.substring(from, open), name -> new TreeMap<>())
+                        .computeIfAbsent(Integer.parseInt(path, open + 1, end, 10), number -> new Node());
+                from = end + 1;
+            }
             node.fields.put(path.substring(from), entry.type() + " " + entry.literal());
         });
         root.fields.forEach((key, value) -> add(new Element(NO_PARENT, "", Map.of(key, value)), counts));

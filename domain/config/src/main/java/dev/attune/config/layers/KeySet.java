@@ -36,8 +36,7 @@ public final class KeySet {
     public static KeySet between(Document one, Document other) {
         if (one.format() == other.format() && one.bytes().equals(other.bytes())) return NONE;
         if (!KeyedText.areComparable(one, other)) return WHOLE_FILE;
-        return KeyedText.attempt(() ->
-                        KeyedText.of(one).listDifferences(KeyedText.of(other).entries()))
+        return KeyedText.attempt(() -> KeyedValues.of(one).listDifferences(KeyedValues.of(other)))
                 .map(changed -> new KeySet(changed.stream()))
                 .orElse(WHOLE_FILE);
     }

@@ -1,7 +1,5 @@
 package dev.attune.config.layers;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -10,12 +8,19 @@ record ScopedKey(String profile, String key) {
     /** Stands for all of a file. */
     static final ScopedKey ROOT = new ScopedKey("", "");
 
-    private static final Pattern INDEX = Pattern.compile("\\[(?:\\d+|\\+)]");
-
     /** Returns the outermost list that contains this key, or else the key itself. */
     ScopedKey toUnit() {
-        Matcher index = INDEX.matcher(key);
-        return index.find() ? new ScopedKey(profile, key.substring(0, index.start())) : this;
+        for (int open = key.indexOf('['); open >= 0; open = key.indexOf('[', open + 1))
+            if (key.startsWith("+]", open + 1) || findIndexEnd(key, open) > 0)
+                return new ScopedKey(profile, key.substring(0, open));
+        return this;
+    }
+
+    /** Returns the position of the closing bracket if only digits are between it and this opening one; otherwise -1. */
+    static int findIndexEnd(String key, int open) {
+        int end = open + 1;
+        while (end < key.length() && key.charAt(end) >= '0' && key.charAt(end) <= '9') end++;
+        return end > open + 1 && key.startsWith("]", end) ? end : -1;
     }
 
     /** Returns the maps above this key. */

@@ -6,6 +6,8 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * The layout of files in the system key space.
@@ -22,6 +24,8 @@ public final class FileKeys {
     private static final String ROOT = "file/";
     private static final String ACTIVE = "/active/";
     private static final String RELEASE = "/release/";
+
+    private static final KeyRange ALL = prefix(ROOT);
 
     private FileKeys() {}
 
@@ -65,17 +69,17 @@ public final class FileKeys {
 
     /** Every key of an application, for watching it. */
     public static KeyRange ofApplication(String environment, String application) {
-        return prefix(application(environment, application) + "/");
+        return toRange(environment, application, "/");
     }
 
     /** The pointers of an application's files. */
     public static KeyRange pointers(String environment, String application) {
-        return prefix(application(environment, application) + ACTIVE);
+        return toRange(environment, application, ACTIVE);
     }
 
     /** Every key of every file. */
     public static KeyRange all() {
-        return prefix(ROOT);
+        return ALL;
     }
 
     /** Every key of an environment. */
@@ -85,13 +89,32 @@ public final class FileKeys {
 
     /** Parses the store key of a pointer or a release. */
     public static Address parse(Bytes key) {
-        String[] parts = key.toUtf8().split("/", -1);
-        boolean pointer = parts.length == 6 && parts[3].equals("active");
-        boolean release = parts.length == 7 && parts[3].equals("release");
-        if (!parts[0].equals("\0file") || !(pointer || release))
+        // The offsets after the first six slashes. A part that is missing starts after the end.
+        int[] starts = new int[7];
+        Arrays.fill(starts, key.size() + 1);
+        int slashes = 0;
+        for (int i = 0; i < key.size(); i++) if (key.at(i) == '/' && ++slashes <= 6) starts[slashes - 1] = i + 1;
+        boolean pointer = slashes == 5 && hasText(key, starts[2] - 1, ACTIVE);
+        boolean release = slashes == 6 && hasText(key, starts[2] - 1, RELEASE);
+        if (!key.startsWith(ALL.start()) || !(pointer || release))
             throw new IllegalArgumentException("key: " + key + " (expected: a pointer or release of a file)");
-        Coordinate file = new Coordinate(parts[1], parts[2], parts[4], Names.fromSegment(parts[5]));
-        return new Address(file, pointer ? 0 : Long.parseLong(parts[6]));
+        Coordinate file = new Coordinate(
+                readPart(key, starts, 0),
+                readPart(key, starts, 1),
+                readPart(key, starts, 3),
+                Names.fromSegment(readPart(key, starts, 4)));
+        return new Address(file, pointer ? 0 : Long.parseLong(readPart(key, starts, 5)));
+    }
+
+    private static boolean hasText(Bytes key, int offset, String ascii) {
+        if (offset + ascii.length() > key.size()) return false;
+        for (int i = 0; i < ascii.length(); i++) if (key.at(offset + i) != ascii.charAt(i)) return false;
+        return true;
+    }
+
+    private static String readPart(Bytes key, int[] starts, int index) {
+        return new String(
+                key.unsafeArray(), starts[index], starts[index + 1] - 1 - starts[index], StandardCharsets.UTF_8);
     }
 
     /**
@@ -105,8 +128,13 @@ public final class FileKeys {
         }
     }
 
-    private static String application(String environment, String application) {
-        return ROOT + Names.require("environment", environment) + "/" + Names.require("application", application);
+    private static KeyRange toRange(String environment, String application, String folder) {
+        return KeyRange.prefix(SystemKeys.join(
+                ROOT,
+                Names.require("environment", environment),
+                "/",
+                Names.require("application", application),
+                folder));
     }
 
     private static KeyRange prefix(String path) {

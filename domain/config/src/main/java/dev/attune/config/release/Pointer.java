@@ -4,6 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Audience;
+import dev.attune.model.config.Digests;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.wire.Decoder;
@@ -114,7 +115,8 @@ public record Pointer(
 
     /** Returns the lock of this write or rollout. */
     public Optional<RolloutLock> findLock(long number) {
-        return locks().stream().filter(each -> each.rollout() == number).findFirst();
+        if (hold != null && hold.rollout() == number) return Optional.of(hold);
+        return second != null && second.rollout() == number ? Optional.of(second) : Optional.empty();
     }
 
     /** Returns this pointer with one more lock, or with a lock in place of that with the same number. */
@@ -229,6 +231,7 @@ public record Pointer(
         for (RolloutLock each : locks()) {
             if (each.release() > 0) numbers.add(each.release());
             if (each.former() > 0) numbers.add(each.former());
+            if (each.copies().isEmpty()) continue;
             numbers.addAll(each.copies().keySet());
             numbers.addAll(each.copies().values());
         }
@@ -275,9 +278,9 @@ public record Pointer(
 
     /** Returns the stored size of the canary rules and the rollout lock, which can list thousands of instances. */
     public int measureRules() {
-        Encoder out = GrayCodec.write(new Encoder(16), gray);
+        Encoder out = GrayCodec.write(new Encoder(hold == null ? 16 : 64), gray);
         if (hold != null) hold.write(out);
-        return out.toBytes().size();
+        return out.size();
     }
 
     /** Reads what {@link #encode} wrote under this key. */
@@ -294,7 +297,7 @@ public record Pointer(
         try {
             long stable = in.varint();
             long latest = in.varint();
-            String sha256 = HexFormat.of().formatHex(in.byteArray());
+            String sha256 = Digests.toHex(in.byteArray());
             String author = in.text();
             long timeMillis = in.varint();
             List<GrayRule> gray = form == FORM ? List.of() : GrayCodec.read(in);

@@ -60,6 +60,7 @@ public record ReleaseMetadata(
     }
 
     public ReleaseMetadata withExemptions(Set<Exemption> granted) {
+        if (granted.isEmpty() && exemptions.isEmpty()) return this;
         return new ReleaseMetadata(
                 author, message, timeMillis, baseRelease, rollout, kind, mayReadSecrets, granted, permissions);
     }

@@ -60,7 +60,9 @@ public record StoredRelease(
     private static final int TUNED_FOLLOW = 32;
 
     public StoredRelease {
-        bindings = Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
+        bindings = bindings.isEmpty()
+                ? Collections.emptyMap()
+                : Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
     }
 
     /** Creates a release for all instances. */

@@ -54,6 +54,7 @@ public record TxnAttachments(
 
     /** Returns a copy with further conditions. */
     public TxnAttachments withCompares(List<Compare> further) {
+        if (further.isEmpty()) return this;
         List<Compare> more = new ArrayList<>(compares);
         more.addAll(further);
         return new TxnAttachments(bindings, fixed, more, operations, forcesRelease);

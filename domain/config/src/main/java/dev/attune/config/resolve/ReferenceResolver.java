@@ -103,7 +103,8 @@ public final class ReferenceResolver {
 
     /** Returns whether the file has imports or placeholders. If not, there is nothing to bind. */
     public boolean isNeeded() {
-        return !imports.isEmpty() || !written.stream().allMatch(Placeholders::isPlain);
+        for (String each : written) if (!Placeholders.isPlain(each)) return true;
+        return !imports.isEmpty();
     }
 
     /** Returns the files that the caller must still provide. */

@@ -19,6 +19,7 @@ import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.wire.Decoder;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +151,15 @@ final class FilePlannerTest {
                 .isFalse();
         assertThat(FileKeys.pointers("prod", "orders").contains(nine)).isFalse();
         assertThat(FileKeys.parse(ten)).isEqualTo(new FileKeys.Address(FILE, 10));
-        assertThat(FileKeys.parse(FileKeys.pointer(FILE)).isPointer()).isTrue();
+        assertThat(FileKeys.parse(FileKeys.pointer(FILE))).isEqualTo(new FileKeys.Address(FILE, 0));
+        for (String other : List.of(
+                "file/a",
+                "files/a/b/active/c/d",
+                "file/a/b/active/c/d/1",
+                "file/a/b/release/c/d",
+                "file/a/b/actives/c/d",
+                "file/a/b/release/c/d/1/2"))
+            assertThatThrownBy(() -> FileKeys.parse(SystemKeys.of(other))).hasMessageContaining("a pointer or release");
     }
 
     @Test

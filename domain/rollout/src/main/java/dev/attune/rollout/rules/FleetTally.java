@@ -11,7 +11,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +52,9 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Returns the number of instances that accepted or applied the write. */
     public int countAgreed() {
-        return agreed.values().stream().mapToInt(Integer::intValue).sum();
+        int count = 0;
+        for (int each : agreed.values()) count += each;
+        return count;
     }
 
     /** Returns the number of instances that the write affects. */
@@ -68,15 +69,18 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Returns the applications of the {@link #others} in these states, as a new set. */
     public SortedSet<String> listApplications(Predicate<State> wanted) {
-        return select(wanted).map(Response::application).collect(Collectors.toCollection(TreeSet::new));
+        SortedSet<String> applications = new TreeSet<>();
+        for (Response each : others) if (wanted.test(each.state())) applications.add(each.application());
+        return applications;
     }
 
     /** Returns the first instance that rejected the write or failed to apply it, with its reason. */
     public Optional<String> findObjection() {
-        return select(State::objects)
-                .findFirst()
-                .map(each -> RolloutReasons.describeObjection(
+        for (Response each : others)
+            if (each.state().objects())
+                return Optional.of(RolloutReasons.describeObjection(
                         each.instance(), each.state() == State.REJECTED, each.reason()));
+        return Optional.empty();
     }
 
     /** Returns whether at least half of the instances agreed, in each application that has an objection. Abstentions do not count. */
@@ -102,6 +106,7 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Names the instances that abstained, with the cause that the first one gave. */
     public Optional<String> describeAbstentions() {
+        if (others.isEmpty()) return Optional.empty();
         return select(State.ABSTAINED::equals).findFirst().flatMap(first -> join(select(State.ABSTAINED::equals))
                 .map(names -> "no vote from " + names + " (" + first.reason() + ")"));
     }

@@ -139,6 +139,7 @@ public final class LegacyAnswers {
 
     /** Returns the responses that have waited for the status which has just arrived. */
     public List<Answer> reported() {
+        if (questions.isEmpty()) return List.of();
         return List.copyOf(questions.keySet()).stream()
                 .flatMap(each -> conclude(each, true).stream())
                 .toList();

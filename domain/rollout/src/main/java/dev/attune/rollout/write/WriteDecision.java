@@ -98,9 +98,10 @@ public final class WriteDecision {
 
     /** Returns the nodes that have not responded in the vote. The writer must learn of them, whatever they have announced. */
     public List<String> listSilentNodes() {
-        return expected.keySet().stream()
-                .filter(node -> !node.equals(THIS_NODE) && !tallies.containsKey(node))
-                .toList();
+        List<String> silent = new ArrayList<>();
+        for (String node : expected.keySet())
+            if (!node.equals(THIS_NODE) && !tallies.containsKey(node)) silent.add(node);
+        return silent;
     }
 
     public List<String> listNodes() {
@@ -136,9 +137,11 @@ public final class WriteDecision {
         Set<String> reconnecting = listReconnecting(votes);
         seen.addAll(reconnecting);
         boolean awaitsFirst = !silent.isEmpty() || (!reconnecting.isEmpty() && waited < FleetRules.RECONNECTION_MILLIS);
-        boolean awaitsOthers = votes.listApplications(State.AWAITED::equals).stream()
-                .map(firstVoteMillis::get)
-                .anyMatch(since -> since != null && nowMillis - since < timeouts.otherVotesMillis());
+        boolean awaitsOthers = false;
+        for (String each : votes.listApplications(State.AWAITED::equals)) {
+            Long since = firstVoteMillis.get(each);
+            awaitsOthers |= since != null && nowMillis - since < timeouts.otherVotesMillis();
+        }
         if (awaitsOthers || (awaitsFirst && waited < timeouts.firstVoteMillis())) return Optional.empty();
 
         if (!silent.isEmpty() && timeouts.silenceRefuses())

@@ -161,7 +161,9 @@ public final class ReplicatedKeyspace implements Keyspace {
 
     @Override
     public CommandResult readBlocking(Operation operation, ReadLevel level) {
-        Futures.await(whenReadable(ONE_KEY, level, true, () -> true));
+        if (level.linearizable() || level.minRevision() > host.revision())
+            Futures.await(whenReadable(ONE_KEY, level, true, () -> true));
+        else quarantine.check();
         return reads.readBlocking(operation);
     }
 
@@ -242,7 +244,7 @@ public final class ReplicatedKeyspace implements Keyspace {
 
     @Override
     public CompletableFuture<Void> requireFeature(ClusterFeature feature) {
-        return new FeatureGate(new KeyspaceClient(this), log.status()).require(feature);
+        return new FeatureGate(new KeyspaceClient(this), log::status).require(feature);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.problems.DatedProblem;
 import dev.attune.services.problems.ProblemMonitor;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Tells the write path which instances are connected, and which are refused. */
@@ -20,11 +21,11 @@ record ClusterInstanceReader(InstanceDirectory directory, ProblemMonitor problem
 
     @Override
     public List<String> listRefused(String environment) {
-        return problems.latest().stream()
-                .map(DatedProblem::problem)
-                .filter(each -> each.finding().code().equals(TokenProblems.REFUSED)
-                        && each.scope().environment().equals(environment))
-                .flatMap(each -> each.scope().applications().stream())
-                .toList();
+        List<String> applications = new ArrayList<>();
+        for (DatedProblem each : problems.latest())
+            if (each.problem().finding().code().equals(TokenProblems.REFUSED)
+                    && each.problem().scope().environment().equals(environment))
+                applications.addAll(each.problem().scope().applications());
+        return applications;
     }
 }

@@ -33,7 +33,7 @@ final class FeatureGateTest {
         try (StoreKeyspace store = new StoreKeyspace()) {
             LogStatus status = new LogStatus(
                     SELF, LogStatus.Role.LEADER, Optional.of(SELF), 1, 1, 0, 0, 0, Membership.voters(SELF, OTHER));
-            FeatureGate gate = new FeatureGate(new KeyspaceClient(store), status);
+            FeatureGate gate = new FeatureGate(new KeyspaceClient(store), () -> status);
             announce(store, new MemberId("removed"), OLD_RECORD);
             announce(store, OTHER, OLD_RECORD);
             assertThatThrownBy(gate.require(ClusterFeature.FOLDERS)::join).hasMessageContaining("earlier version: n1.");

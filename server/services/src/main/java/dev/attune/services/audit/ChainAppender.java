@@ -51,11 +51,7 @@ final class ChainAppender {
         KeyspaceClient.Done done = store.run(new Operation.Txn(List.of(same), writes, List.of()));
         if (!done.succeeded()) return false;
         headRevision = done.revision();
-        WriteLog.logUnchecked(stored.stream()
-                .map(KeyValue::value)
-                .filter(AuditRecord::hasUncheckedWrite)
-                .map(AuditRecord::decode)
-                .toList());
+        WriteLog.logUnchecked(stored);
         return true;
     }
 

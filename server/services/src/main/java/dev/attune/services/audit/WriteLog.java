@@ -3,8 +3,10 @@ package dev.attune.services.audit;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,22 +43,31 @@ public final class WriteLog {
     }
 
     /** Logs the writes that asked no instance. This happens when their records are appended to the chain, so that no writer waits for the log. */
-    static void logUnchecked(List<AuditRecord> records) {
+    static void logUnchecked(List<KeyValue> records) {
         List<String> lines = new ArrayList<>();
-        for (AuditRecord record : records) {
-            WriteRecord write = record.write();
-            if (write == null) continue;
-            List<WriteRecord.Edit> files = write.files();
-            // Policies log their own steps.
-            if (files != null && files.stream().allMatch(each -> each.action() == WriteRecord.Action.TUNING)) continue;
-            String names = files == null
-                    ? write.environment() + "/..."
-                    : files.size() == 1
-                            ? files.get(0).file().toString()
-                            : nameFiles(files.stream().map(WriteRecord.Edit::file));
-            lines.add(toLine("unchecked", record.who(), names, "no instance was asked"));
+        for (KeyValue each : records) {
+            if (!AuditRecord.hasUncheckedWrite(each.value())) continue;
+            AuditRecord.findSingleRelease(each.value())
+                    .map(release -> describeUnchecked(release.who(), release.file()))
+                    .or(() -> describeUnchecked(AuditRecord.decode(each.value())))
+                    .ifPresent(lines::add);
         }
         if (!lines.isEmpty()) LOG.log(System.Logger.Level.INFO, "{0}", new Lines(lines));
+    }
+
+    private static Optional<String> describeUnchecked(AuditRecord record) {
+        WriteRecord write = record.write();
+        if (write == null) return Optional.empty();
+        List<WriteRecord.Edit> files = write.files();
+        if (files == null) return Optional.of(describeUnchecked(record.who(), write.environment() + "/..."));
+        // Policies log their own steps.
+        if (files.stream().allMatch(each -> each.action() == WriteRecord.Action.TUNING)) return Optional.empty();
+        return Optional.of(
+                describeUnchecked(record.who(), nameFiles(files.stream().map(WriteRecord.Edit::file))));
+    }
+
+    private static String describeUnchecked(String author, String files) {
+        return toLine("unchecked", author, files, "no instance was asked");
     }
 
     /** Returns the first few addresses. */

@@ -205,7 +205,7 @@ final class ChangeReleases {
             return file.findCanaryRule(put.ruleName()).map(rule -> {
                 RollbackDiff diff = new RollbackDiff();
                 diff.add(
-                        put.file(),
+                        file,
                         RollbackDiff.Side.read(file, rule.release()),
                         new RollbackDiff.Side(rule.release(), file.format(), put.content(), Map.of()),
                         List.of(),

@@ -5,7 +5,6 @@ import dev.attune.api.changes.RollbackPlan;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.files.FileLocation;
 import dev.attune.config.diff.KeyDiff;
-import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.format.Format;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.StoredRelease;
@@ -17,12 +16,10 @@ import dev.attune.model.diff.LineDiff;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.ReleaseDiff;
-import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Collects the diffs of a rollback's files, in limited size and with secrets masked. Not thread-safe. */
 final class RollbackDiff {
@@ -62,9 +59,8 @@ final class RollbackDiff {
                     && References.foreign(bindings).equals(References.foreign(other.bindings));
         }
 
-        private Map<String, String> readValues(String file) {
-            Map<String, String> values = new TreeMap<>(ProfileKeys.read(file, format, content, NodeLimits.parsing())
-                    .orElse(Map.of()));
+        private Map<String, String> readValues(FileSnapshot file) {
+            Map<String, String> values = file.readValues(format, content);
             References.foreign(bindings).forEach((name, value) -> values.put("${" + name + "}", value));
             return values;
         }
@@ -76,9 +72,10 @@ final class RollbackDiff {
         }
     }
 
-    void add(Coordinate file, Side now, Side then, List<String> importers, List<String> emergencies) {
+    void add(FileSnapshot snapshot, Side now, Side then, List<String> importers, List<String> emergencies) {
+        Coordinate file = snapshot.file();
         List<KeyDiff.Entry> keys =
-                new ArrayList<>(KeyDiff.between(now.readValues(file.file()), then.readValues(file.file())));
+                new ArrayList<>(KeyDiff.between(now.readValues(snapshot), then.readValues(snapshot)));
         keys.addAll(then.redeclared);
         List<LineDiff.Line> lines = !keys.isEmpty()
                 ? List.of()

@@ -170,7 +170,7 @@ final class TimeRollbackPlanner {
             bytes += then.content().size();
             if (bytes > Change.BYTES_MAX) throw refuseAsTooLarge();
             edits.put(edit, then.content());
-            diff.add(file, now, then, visible, UndoneEmergencies.listKeys(snapshot, then.content()));
+            diff.add(snapshot, now, then, visible, UndoneEmergencies.listKeys(snapshot, then.content()));
         }
     }
 

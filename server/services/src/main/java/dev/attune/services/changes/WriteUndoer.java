@@ -93,12 +93,12 @@ public final class WriteUndoer {
                     .toList();
             RollbackDiff.Side earlier = RollbackDiff.Side.read(file, move.before());
             if (target.rollout() > 0) {
-                diff.add(move.file(), RollbackDiff.Side.read(file, move.after()), earlier, visible, List.of());
+                diff.add(file, RollbackDiff.Side.read(file, move.after()), earlier, visible, List.of());
             } else {
                 FileEdit undo = FileEdit.undo(move.file(), move.before(), move.after());
                 Bytes content = resolve(view, undo, metadata);
                 diff.add(
-                        move.file(),
+                        file,
                         RollbackDiff.Side.read(file, file.current()),
                         new RollbackDiff.Side(
                                 move.before(),

@@ -4,6 +4,7 @@ import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.wire.Decoder;
@@ -22,6 +23,10 @@ import java.util.regex.Pattern;
  */
 public record Member(MemberId id, String peerAddress, String apiAddress, Placement placement) {
     private static final String FOLDER = "member/";
+
+    /** The keys of all member records. */
+    public static final KeyRange ALL = KeyRange.prefix(folder());
+
     private static final int VERSION = 1;
     private static final Pattern ADDRESS = Pattern.compile("\\[?([A-Za-z0-9._:%-]{1,253})]?:([0-9]{1,5})");
 
@@ -62,7 +67,13 @@ public record Member(MemberId id, String peerAddress, String apiAddress, Placeme
     /** Returns the {@link ClusterFeature} level of the version that wrote a record. */
     public static long readFeatureLevel(KeyValue record) {
         Decoder in = new Decoder(record.value());
-        read(idOfKey(record.key()), in);
+        requireVersion(in);
+        // Each checked write asks for the level, so the addresses and the placement are only skipped.
+        in.slice();
+        in.slice();
+        if (in.remaining() == 0) return 0;
+        in.slice();
+        in.bool();
         return in.remaining() == 0 ? 0 : in.varint();
     }
 
@@ -70,10 +81,14 @@ public record Member(MemberId id, String peerAddress, String apiAddress, Placeme
         return read(idOfKey(key), new Decoder(value));
     }
 
-    private static Member read(MemberId id, Decoder in) {
+    private static void requireVersion(Decoder in) {
         int version = in.byteValue();
         if (version != VERSION)
             throw new MalformedException("member version: " + version + " (expected: " + VERSION + ")");
+    }
+
+    private static Member read(MemberId id, Decoder in) {
+        requireVersion(in);
         return new Member(
                 id, in.text(), in.text(), in.remaining() == 0 ? Placement.NONE : new Placement(in.text(), in.bool()));
     }

@@ -249,10 +249,10 @@ public final class CheckedDelivery implements InstanceDelivery {
     /** Only a public file can reach another application. */
     private static InstanceScope findScope(List<FileSnapshot> files) {
         Coordinate first = files.get(0).file();
-        boolean oneApplication = files.stream()
-                .allMatch(each ->
-                        !each.settings().shared() && each.file().application().equals(first.application()));
-        return new InstanceScope(first.environment(), oneApplication ? first.application() : "");
+        for (FileSnapshot each : files)
+            if (each.settings().shared() || !each.file().application().equals(first.application()))
+                return new InstanceScope(first.environment(), "");
+        return new InstanceScope(first.environment(), first.application());
     }
 
     private static List<Coordinate> listFiles(ReleaseGate.AdmittedPlan plan) {

@@ -122,9 +122,8 @@ public final class OpenWrites {
     boolean confirm(Bytes key, Steps steps, long openedRevision, WriteResult result) {
         List<Operation> writes = new ArrayList<>(steps.closing);
         writes.add(result.store(openedRevision));
-        List<Compare> unmoved = Stream.concat(Stream.of(key), steps.shared.stream())
-                .map(each -> Compare.modRevisionIs(each, openedRevision))
-                .toList();
+        List<Compare> unmoved = new ArrayList<>(List.of(Compare.modRevisionIs(key, openedRevision)));
+        for (Bytes each : steps.shared) unmoved.add(Compare.modRevisionIs(each, openedRevision));
         if (store.runWithoutListLimit(new Operation.Txn(unmoved, writes, List.of()))
                 .succeeded()) return true;
         return !steps.shared.isEmpty()

@@ -1,6 +1,7 @@
 package dev.attune.services.files;
 
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.layers.KeySet;
@@ -22,8 +23,10 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,12 +139,25 @@ public record FileSnapshot(
 
     /** Parses a release of this file. One that only the rules of an earlier version allowed has no keys. */
     public Document parse(StoredRelease stored) {
-        Format format = stored.formatOf(file.file());
-        Bytes content = stored.release().text();
+        return parse(stored.formatOf(file.file()), stored.release().text());
+    }
+
+    /** Parses a content of this file like a release. */
+    public Document parse(Format format, Bytes content) {
         return view.computeOnce(
                 List.of(file.file(), format, content),
                 Document.class,
                 () -> Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing()));
+    }
+
+    /** Returns the {@link ProfileKeys} of a content of this file in a new map, which is empty if it has no keys. */
+    public Map<String, String> readValues(Format format, Bytes content) {
+        return format.hasKeys() ? ProfileKeys.read(parse(format, content)).orElseGet(TreeMap::new) : new TreeMap<>();
+    }
+
+    /** Spares {@link #parse} a content that the caller has parsed already. */
+    public void retain(Document parsed) {
+        view.computeOnce(List.of(file.file(), parsed.format(), parsed.bytes()), Document.class, () -> parsed);
     }
 
     /** Returns the keys in which two releases of this file differ. */

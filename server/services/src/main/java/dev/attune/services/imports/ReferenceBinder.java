@@ -63,6 +63,7 @@ public final class ReferenceBinder {
 
     /** Returns those of a content's open placeholders that neither another file of its application nor the process defines. */
     public static Set<String> findUnresolved(FileSnapshot snapshot, Set<String> open) {
+        if (open.isEmpty()) return Set.of();
         Set<String> unresolved = new TreeSet<>(open);
         unresolved.removeIf(DEFINED_BY_PROCESS.asMatchPredicate());
         if (unresolved.isEmpty()) return unresolved;

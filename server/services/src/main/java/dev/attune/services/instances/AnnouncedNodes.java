@@ -4,7 +4,6 @@ import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
-import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
@@ -14,13 +13,13 @@ import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 
 /** The replicated knowledge about the instances of a scope, at one revision. */
 record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<KeyValue> records) {
@@ -29,26 +28,25 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
                 Operation.Range.of(InstanceSummary.NODES),
                 Operation.Range.of(InstanceSummary.range(scope)),
                 Operation.Range.of(InstanceRecord.range(scope)),
-                Operation.Range.of(KeyRange.prefix(Member.folder())));
+                Operation.Range.of(Member.ALL));
         return keyspace.read(new Operation.Txn(List.of(), ranges, List.of()), level)
                 .thenApply(result -> {
-                    List<List<KeyValue>> found = ((OperationResult.Txn) KeyspaceClient.present(result))
-                            .results().stream()
-                                    .map(each -> ((OperationResult.Range) each).keyValues())
-                                    .toList();
-                    Set<String> holders = found.get(0).stream()
-                            .map(each -> InstanceSummary.parseNode(each.key()))
-                            .collect(Collectors.toSet());
+                    List<List<KeyValue>> found = new ArrayList<>();
+                    for (OperationResult each : ((OperationResult.Txn) KeyspaceClient.present(result)).results())
+                        found.add(((OperationResult.Range) each).keyValues());
+                    Set<String> holders = new HashSet<>();
+                    for (KeyValue each : found.get(0)) holders.add(InstanceSummary.parseNode(each.key()));
                     return new AnnouncedNodes(holders, dropDowngraded(found.get(1), found.get(3)), found.get(2));
                 });
     }
 
     /** A node that returns with an earlier version never deletes its summaries. */
     private static List<KeyValue> dropDowngraded(List<KeyValue> summaries, List<KeyValue> members) {
-        Set<String> older = members.stream()
-                .filter(each -> Member.readFeatureLevel(each) < ClusterFeature.LOCAL_INSTANCES.level())
-                .map(each -> Member.idOfKey(each.key()).value())
-                .collect(Collectors.toSet());
+        Set<String> older = new HashSet<>();
+        for (KeyValue each : members)
+            if (Member.readFeatureLevel(each) < ClusterFeature.LOCAL_INSTANCES.level())
+                older.add(Member.idOfKey(each.key()).value());
+        if (older.isEmpty()) return summaries;
         return summaries.stream()
                 .filter(each -> !older.contains(InstanceSummary.parseNode(each.key())))
                 .toList();

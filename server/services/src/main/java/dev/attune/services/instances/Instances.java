@@ -188,7 +188,12 @@ public final class Instances implements InstanceRegistry {
 
     /** Returns the number of instances of a scope on this node. */
     public synchronized int count(InstanceScope scope) {
-        return applications.subMap(scope.toPrefix(), scope.toPrefix() + Character.MAX_VALUE).values().stream()
+        String prefix = scope.toPrefix();
+        if (!scope.application().isEmpty()) {
+            Application one = applications.get(prefix);
+            return one == null ? 0 : one.connections.size();
+        }
+        return applications.subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
                 .mapToInt(each -> each.connections.size())
                 .sum();
     }

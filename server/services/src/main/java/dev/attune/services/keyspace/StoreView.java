@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreView {
     private static final int EMPTY_RANGES_MAX = 32;
-    private static final int COMPUTED_MAX = 4;
+    private static final int COMPUTED_MAX = 5;
 
     private final KeyspaceClient store;
     private final ReadLevel firstLevel;
     private final long startNanos;
     private final Set<String> seenApplications;
     // Several checks of a write look for the same settings and policies, of which there are usually none.
-    private final Set<KeyRange> emptyRanges = new HashSet<>();
+    private final List<KeyRange> emptyRanges = new ArrayList<>();
     private final Map<Object, SoftReference<Object>> computed = new LinkedHashMap<>();
     private long revision;
     private boolean mayWait = true;
@@ -72,8 +72,13 @@ public final class StoreView {
         for (int from = 0; from < keys.size(); from += KeyspaceClient.BATCH) {
             List<Operation> ranges = new ArrayList<>();
             for (Bytes key : keys.subList(from, Math.min(from + KeyspaceClient.BATCH, keys.size())))
-                ranges.add(Operation.Range.of(KeyRange.key(key)).atRevision(revision));
-            KeyspaceClient.Firsts read = read(level -> store.all(ranges, level));
+                ranges.add(toRead(KeyRange.key(key), 0, Operation.View.FULL));
+            KeyspaceClient.Firsts read;
+            try {
+                read = store.all(ranges, level());
+            } catch (AttuneException e) {
+                throw translate(e);
+            }
             if (revision == 0) revision = read.revision();
             found.addAll(read.keyValues());
         }
@@ -81,7 +86,7 @@ public final class StoreView {
     }
 
     public List<KeyValue> range(KeyRange range) {
-        return find(Operation.Range.of(range));
+        return find(range, 0, Operation.View.FULL);
     }
 
     /** Returns the first key of a range, without reading its value. */
@@ -95,29 +100,33 @@ public final class StoreView {
     }
 
     private List<KeyValue> findKeys(KeyRange range, int limit) {
-        return find(Operation.Range.of(range).withLimit(limit).withView(Operation.View.KEYS_ONLY));
+        return find(range, limit, Operation.View.KEYS_ONLY);
     }
 
     private static Optional<KeyValue> first(List<KeyValue> found) {
         return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
     }
 
-    private List<KeyValue> find(Operation.Range range) {
-        if (emptyRanges.contains(range.range())) return List.of();
-        KeyspaceClient.Found found = read(level -> store.found(range.atRevision(revision), level));
+    private List<KeyValue> find(KeyRange range, int limit, Operation.View parts) {
+        if (emptyRanges.contains(range)) return List.of();
+        KeyspaceClient.Found found;
+        try {
+            found = store.found(toRead(range, limit, parts), level());
+        } catch (AttuneException e) {
+            throw translate(e);
+        }
         if (revision == 0) revision = found.revision();
         if (emptyRanges.size() == EMPTY_RANGES_MAX) emptyRanges.clear();
-        if (found.keyValues().isEmpty()) emptyRanges.add(range.range());
+        if (found.keyValues().isEmpty()) emptyRanges.add(range);
         return found.keyValues();
     }
 
-    private <T> T read(Function<ReadLevel, T> read) {
-        try {
-            return read.apply(level());
-        } catch (AttuneException e) {
-            if (e.code() == ErrorCode.COMPACTED) throw new OutdatedException();
-            throw e;
-        }
+    private Operation.Range toRead(KeyRange range, int limit, Operation.View parts) {
+        return new Operation.Range(range, limit, revision, Operation.Sort.NONE, parts, Operation.Filter.NONE);
+    }
+
+    private static RuntimeException translate(AttuneException failure) {
+        return failure.code() == ErrorCode.COMPACTED ? new OutdatedException() : failure;
     }
 
     /** Computes a large value once for this attempt. Only the last few values are retained, and only while memory allows. */

@@ -20,9 +20,11 @@ public record Batch(List<FileEdit> edits, ReleaseMetadata metadata, Clearance cl
 
     public Batch {
         edits = List.copyOf(edits);
-        Set<Coordinate> files = new HashSet<>();
-        for (FileEdit each : edits)
-            if (!files.add(each.file())) throw FileRequests.invalid(each.file() + ": twice in one change");
+        if (edits.size() > 1) {
+            Set<Coordinate> files = new HashSet<>();
+            for (FileEdit each : edits)
+                if (!files.add(each.file())) throw FileRequests.invalid(each.file() + ": twice in one change");
+        }
     }
 
     public Batch(List<FileEdit> edits, ReleaseMetadata metadata, Clearance clearance) {

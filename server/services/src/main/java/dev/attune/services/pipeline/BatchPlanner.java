@@ -261,9 +261,8 @@ final class BatchPlanner {
         } catch (AttuneException e) {
             failures.put(file, shorten(batch.describe(file, e)));
         }
-        List<Coordinate> needed = pending.takeMissed().stream()
-                .filter(each -> !visited.contains(each))
-                .toList();
+        List<Coordinate> needed = new ArrayList<>(pending.takeMissed());
+        needed.removeIf(visited::contains);
         if (!needed.isEmpty()) {
             failures.remove(file);
             queue.push(file);

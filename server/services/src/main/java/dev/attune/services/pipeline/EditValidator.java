@@ -204,7 +204,7 @@ final class EditValidator {
                         && !restored.equals(target.withTuned(restored.tuned()))
                 ? checker.check(
                                 snapshot,
-                                Objects.requireNonNull(resolved.content()).parse(),
+                                Objects.requireNonNull(resolved.content()).parseRestored(snapshot),
                                 pending)
                         .compares()
                 : List.of();

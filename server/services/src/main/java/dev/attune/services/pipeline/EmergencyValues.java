@@ -133,10 +133,9 @@ record EmergencyValues(
         FileSnapshot snapshot = planned.snapshot();
         Coordinate file = edit.file();
         Bytes current = snapshot.current() == 0 ? null : snapshot.readCurrentContent();
-        Map<String, String> before = digest(file, snapshot.format(), current);
-        Map<String, String> after = digest(
-                file,
-                snapshot.format(),
+        Map<String, String> before = readValues(snapshot, current);
+        Map<String, String> after = readValues(
+                snapshot,
                 releasesCanary
                         ? planned.exposures().get(0).content()
                         : planned.resolved().bytes());
@@ -151,11 +150,21 @@ record EmergencyValues(
                 .flatMap(values -> values.findCurrent(snapshot.format(), current).stream())
                 .collect(Collectors.toCollection(ArrayList::new));
         for (String key : changed) {
-            entries.removeIf(each -> each.key.equals(key) && isIn(each, after));
-            entries.add(new Entry(key, after.getOrDefault(key, ""), metadata.author(), reason, !emergency));
+            String value = after.get(key);
+            String digest = value == null ? "" : key.equals(file.file()) ? value : Digests.sha256(Bytes.utf8(value));
+            entries.removeIf(each -> each.key.equals(key) && each.digest.equals(digest));
+            entries.add(new Entry(key, digest, metadata.author(), reason, !emergency));
         }
         return Optional.of(
                 Operation.Put.of(key(file), Stored.encode(entries, after.isEmpty() ? metadata.author() : null)));
+    }
+
+    /** Returns the values of a content, and its digest under the name of the file. */
+    private static Map<String, String> readValues(FileSnapshot snapshot, @Nullable Bytes content) {
+        if (content == null) return Map.of();
+        Map<String, String> values = snapshot.readValues(snapshot.format(), content);
+        values.put(snapshot.file().file(), Digests.sha256(content));
+        return values;
     }
 
     /** Whoever sets a key in an emergency depends on its value, even if that was current already. */
@@ -200,6 +209,7 @@ record EmergencyValues(
 
     /** Returns the values that are still current, or that only tuning has changed. A null content means that the file does not exist. */
     List<Entry> findCurrent(Format format, @Nullable Bytes current) {
+        if (entries.isEmpty()) return List.of();
         Map<String, String> digests = digest(file, format, current);
         Map<String, String> untuned = digest(file, format, current, declared);
         return entries.stream()

@@ -4,6 +4,8 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.text.TextFile;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.memory.NodeLimits;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,18 @@ record NextContent(
     static NextContent of(Coordinate file, Document content, boolean keepParsed) {
         return new NextContent(
                 file, content.format(), content.bytes(), content.suppliedSecrets(), keepParsed ? content : null);
+    }
+
+    /** Returns false if the content certainly imports nothing. */
+    boolean mayImport() {
+        return (parsed == null || format == Format.BINARY ? TextFile.shown(bytes) : parsed.text()).contains("import");
+    }
+
+    /** Works like {@link #parse} for the result of an undo, which the view has usually parsed already. */
+    Document parseRestored(FileSnapshot snapshot) {
+        ContentParser.LIMITS.requireSize(bytes);
+        Document known = snapshot.parse(format, bytes);
+        return known.format() == format && known.isValidAsNew() ? known : parse();
     }
 
     /** Fails with {@code INVALID_ARGUMENT} or {@code TOO_LARGE}. */

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the overlays of default files in one view, and adapts key edits to them. Not thread-safe; blocks. */
 final class Overlays {
+    private static final Bytes DEFAULT_FOLDER = Bytes.utf8(Coordinate.DEFAULT_CLUSTER + "/");
+
     private final Map<String, List<String>> namesByApplication = new HashMap<>();
 
     /** Returns the files that replace a default file for some instances; none for a file in an overlay. */
@@ -37,11 +39,13 @@ final class Overlays {
     /** Returns the files of this name in all overlays except the default one. */
     List<FileSnapshot> findInAll(FileSnapshot snapshot) {
         Coordinate file = snapshot.file();
-        List<Bytes> pointers =
-                namesByApplication.computeIfAbsent(file.application(), any -> listNames(snapshot.view(), file)).stream()
-                        .map(name -> FileKeys.pointer(
-                                new Coordinate(file.environment(), file.application(), name, file.file())))
-                        .toList();
+        List<String> names =
+                namesByApplication.computeIfAbsent(file.application(), any -> listNames(snapshot.view(), file));
+        if (names.isEmpty()) return List.of();
+        List<Bytes> pointers = names.stream()
+                .map(name ->
+                        FileKeys.pointer(new Coordinate(file.environment(), file.application(), name, file.file())))
+                .toList();
         return snapshot.view().getAll(pointers).stream()
                 .filter(Objects::nonNull)
                 .map(each -> snapshot.readOther(FileKeys.parse(each.key()).file()))
@@ -49,9 +53,17 @@ final class Overlays {
                 .toList();
     }
 
+    /** Returns whether there is a pointer outside the default overlay. Most applications have none. */
+    private static boolean mayExist(StoreView view, KeyRange pointers) {
+        KeyRange defaults = KeyRange.prefix(pointers.start().concat(DEFAULT_FOLDER));
+        return view.firstKey(new KeyRange(pointers.start(), defaults.start())).isPresent()
+                || view.firstKey(new KeyRange(defaults.end(), pointers.end())).isPresent();
+    }
+
     /** Skips the rest of an overlay after each read, because an application can have thousands of files. */
     private static List<String> listNames(StoreView view, Coordinate file) {
         KeyRange all = FileKeys.pointers(file.environment(), file.application());
+        if (!mayExist(view, all)) return List.of();
         Set<String> names = new LinkedHashSet<>();
         List<Bytes> keys = view.firstKeys(all, 1);
         while (!keys.isEmpty()) {

@@ -9,7 +9,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
-import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.rules.NextFile;
@@ -104,13 +103,9 @@ record Plan(
                 next.add(new NextFile(
                         each.snapshot(),
                         Optional.ofNullable(each.content()).map(content -> content::parse),
-                        mayImport(each.bytes())));
+                        each.content() != null && each.content().mayImport()));
         }
         return next;
-    }
-
-    private static boolean mayImport(@Nullable Bytes content) {
-        return content != null && TextFile.shown(content).contains("import");
     }
 
     boolean stopsRollout() {

@@ -27,7 +27,7 @@ public record PublishResult(
         List<TunedKey> tuned,
         DeliveryStatus delivery) {
     public PublishResult {
-        unresolved = Collections.unmodifiableSet(new TreeSet<>(unresolved));
+        unresolved = unresolved.isEmpty() ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(unresolved));
     }
 
     /** Returns this result once it is final; see {@link DeliveryStatus#awaitEnd}. */

@@ -21,6 +21,7 @@ import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.undo.Direction;
 import dev.attune.services.undo.RollbackSecrets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -201,7 +202,9 @@ public final class ReleaseGate {
         private AdmittedPlan(Plan plan, List<String> warnings) {
             this.plan = plan;
             this.warnings = warnings;
-            this.files = plan.files().stream().map(Plan.PlannedEdit::snapshot).toList();
+            List<FileSnapshot> snapshots = new ArrayList<>(plan.files().size());
+            for (Plan.PlannedEdit each : plan.files()) snapshots.add(each.snapshot());
+            this.files = Collections.unmodifiableList(snapshots);
         }
 
         /** Returns whether the write is an emergency release, or only undoes the last release of each of its files. */
@@ -247,9 +250,10 @@ public final class ReleaseGate {
 
         /** Returns whether all edits change what every instance gets, and none is forced past their rejection. */
         public boolean allowsVote() {
-            return plan.batch().edits().stream()
-                    .allMatch(each -> each.changesValuesForAll()
-                            && !(each instanceof FileEdit.ReleaseCanary canary && canary.force()));
+            for (FileEdit each : plan.batch().edits())
+                if (!each.changesValuesForAll() || (each instanceof FileEdit.ReleaseCanary canary && canary.force()))
+                    return false;
+            return true;
         }
 
         /** Returns whether a rollout can hold the vote. It cannot on the release of a canary rule, which makes no new release. */

@@ -131,19 +131,21 @@ final class ApplicationRules {
         Optional<Coverage> own = count(overlays, matcher);
         if (own.isPresent()) return own.get();
         Set<Coordinate> all = files.addImports(overlays);
-        for (Coordinate file : all) {
+        List<Coordinate> imported =
+                all.stream().filter(each -> !overlays.contains(each)).toList();
+        for (Coordinate file : imported) {
             KeyPatterns theirs = new KeyPatterns(files.readSettings(file).environmentKeys());
             if (files.outline(file).keys().stream().filter(matcher).anyMatch(key -> !theirs.matchesAnySpelling(key)))
                 return Coverage.nothing("the key comes from " + file.application() + "/" + file.file()
                         + ". Make it an environment key there too.");
         }
-        return coverKeys(all, pattern, matcher);
+        return count(imported, matcher).orElseGet(() -> describeUnknown(all, pattern));
     }
 
     /** Any pattern keeps a promotion from copying a file without keys. */
     static Predicate<String> matchEnvironmentKey(String pattern) {
-        KeyPatterns patterns = new KeyPatterns(List.of(pattern));
-        return key -> key.equals(KeyPatterns.WHOLE_FILE) || patterns.matchesAnySpelling(key);
+        String relaxed = KeyPatterns.relax(pattern);
+        return key -> key.equals(KeyPatterns.WHOLE_FILE) || KeyPatterns.matches(relaxed, KeyPatterns.relax(key));
     }
 
     private boolean isInUse(Predicate<FileSettings> hasRule) {
@@ -226,8 +228,11 @@ final class ApplicationRules {
     }
 
     private Coverage coverKeys(Collection<Coordinate> among, String pattern, Predicate<String> matcher) {
-        return count(among, matcher)
-                .orElseGet(() -> Coverage.nothing(new UnknownName("key", pattern, suggest(among, pattern)).describe()));
+        return count(among, matcher).orElseGet(() -> describeUnknown(among, pattern));
+    }
+
+    private Coverage describeUnknown(Collection<Coordinate> among, String pattern) {
+        return Coverage.nothing(new UnknownName("key", pattern, suggest(among, pattern)).describe());
     }
 
     /** Suggests a key, or a parent of keys. */
@@ -238,11 +243,24 @@ final class ApplicationRules {
         Set<String> known = new LinkedHashSet<>();
         for (Coordinate file : among)
             for (String key : files.outline(file).keys()) {
-                List<String> names = KeyPath.names(key);
-                known.add(KeyPath.join(names.subList(0, Math.min(depth, names.size()))));
-                int at = (key + ".").indexOf("." + stem + ".");
+                known.add(truncate(key, depth));
+                int at = key.contains(stem) ? (key + ".").indexOf("." + stem + ".") : -1;
                 if (at > 0) return Optional.of(key.substring(0, at + 1) + pattern);
             }
         return NearestKey.find(stem, known).map(nearest -> nearest + pattern.substring(stem.length()));
+    }
+
+    /** Returns the first segments of a key. Only one with brackets has to be split for that. */
+    private static String truncate(String key, int depth) {
+        if (key.indexOf('[') >= 0 || key.indexOf(']') >= 0 || depth == 0) {
+            List<String> names = KeyPath.names(key);
+            return KeyPath.join(names.subList(0, Math.min(depth, names.size())));
+        }
+        int end = -1;
+        for (int i = 0; i < depth; i++) {
+            end = key.indexOf('.', end + 1);
+            if (end < 0) return key;
+        }
+        return key.substring(0, end);
     }
 }

@@ -8,12 +8,14 @@ import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.CatalogReader;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +34,7 @@ public final class ForeignKeySearch {
     private final StoreView view;
     private final FilePermissions caller;
     private final Map<Target, Map<String, Boolean>> results = new HashMap<>();
+    private final Map<String, List<String>> words = new HashMap<>();
     private @Nullable List<String> environments;
 
     /** All overlays of a file. */
@@ -74,11 +77,11 @@ public final class ForeignKeySearch {
         return matches;
     }
 
-    private static List<String> match(Coordinate file, StoredRelease stored, List<String> patterns) {
+    private List<String> match(Coordinate file, StoredRelease stored, List<String> patterns) {
         Format format = stored.formatOf(file.file());
         if (!format.hasKeys()) return patterns;
         List<String> possible = patterns.stream()
-                .filter(mayMatch(format, TextFile.shown(stored.release().text())))
+                .filter(mayMatch(format, stored.release().text()))
                 .toList();
         if (possible.isEmpty()) return possible;
         Document content =
@@ -94,9 +97,29 @@ public final class ForeignKeySearch {
     }
 
     /** Without escapes, every word of a key is in the text. That is much faster to rule out than to parse. */
-    private static Predicate<String> mayMatch(Format format, String text) {
-        if (format == Format.XML || text.indexOf('\\') >= 0 || SecretSyntax.isEncryptedFile(text)) return any -> true;
-        String relaxed = KeyPatterns.relax(text);
-        return pattern -> NOT_LETTERS.splitAsStream(KeyPatterns.relax(pattern)).allMatch(relaxed::contains);
+    private Predicate<String> mayMatch(Format format, Bytes content) {
+        String relaxed = format == Format.XML ? null : relax(content);
+        if (relaxed == null) return any -> true;
+        return pattern ->
+                words.computeIfAbsent(pattern, same -> List.of(NOT_LETTERS.split(KeyPatterns.relax(pattern)))).stream()
+                        .allMatch(relaxed::contains);
+    }
+
+    /** Returns a text as {@link KeyPatterns#relax} does, in one pass if it is ASCII; null if it has an escape, or is encrypted as a whole. */
+    private static @Nullable String relax(Bytes content) {
+        byte[] relaxed = new byte[content.size()];
+        int size = 0;
+        for (byte each : content.unsafeArray()) {
+            if (each <= 0 || each == '\\') return decodeAndRelax(content);
+            if (each != '-' && each != '_')
+                relaxed[size++] = each >= 'A' && each <= 'Z' ? (byte) (each + 'a' - 'A') : each;
+        }
+        String text = new String(relaxed, 0, size, StandardCharsets.ISO_8859_1);
+        return text.startsWith(SecretSyntax.ENCRYPTED_START) ? decodeAndRelax(content) : text;
+    }
+
+    private static @Nullable String decodeAndRelax(Bytes content) {
+        String text = TextFile.shown(content);
+        return text.indexOf('\\') >= 0 || SecretSyntax.isEncryptedFile(text) ? null : KeyPatterns.relax(text);
     }
 }

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -366,11 +367,14 @@ public final class Secrets {
         Map<String, String> keys = file.keys();
         if (keys == null) return tokens(TextFile.shown(file.text()));
         List<String> found = new ArrayList<>();
-        keys.values().forEach(value -> found.addAll(tokens(value)));
+        BiConsumer<String, String> add = (key, value) -> {
+            if (value.contains(SecretSyntax.ENCRYPTED_START)) found.addAll(tokens(value));
+        };
+        keys.forEach(add);
         for (FileLayer layer : file.layers()) {
             Map<String, String> own = layer.keys();
-            if (own != null) own.values().forEach(value -> found.addAll(tokens(value)));
-            layer.replaced().values().forEach(value -> found.addAll(tokens(value)));
+            if (own != null) own.forEach(add);
+            layer.replaced().forEach(add);
         }
         return found;
     }

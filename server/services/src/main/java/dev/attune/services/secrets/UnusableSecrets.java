@@ -53,6 +53,8 @@ public final class UnusableSecrets {
     /** Also searches the parsed values, because many tools write the mask with escape sequences. */
     private static List<Piece> findCandidates(Document document) {
         List<Piece> pieces = new ArrayList<>();
+        if (!mayMatch(document.text()) && document.values().stream().noneMatch(UnusableSecrets::mayMatch))
+            return pieces;
         Set<String> seen = new HashSet<>();
         match(document.text()).forEach(each -> pieces.add(new Piece(each.group(), each.start())));
         pieces.forEach(each -> seen.add(each.text));
@@ -65,9 +67,11 @@ public final class UnusableSecrets {
     }
 
     private static Stream<MatchResult> match(String text) {
-        return text.contains(SecretSyntax.ENCRYPTED_START) || text.contains(SecretSyntax.MASK)
-                ? CANDIDATE.matcher(text).results()
-                : Stream.empty();
+        return mayMatch(text) ? CANDIDATE.matcher(text).results() : Stream.empty();
+    }
+
+    private static boolean mayMatch(String text) {
+        return text.contains(SecretSyntax.ENCRYPTED_START) || text.contains(SecretSyntax.MASK);
     }
 
     public boolean isEmpty() {

@@ -419,11 +419,11 @@ final class ApplicationFollower {
     private void apply(WatchEvents events) {
         long before = state.revision();
         Map<Coordinate, Map<Long, StoredRelease>> released = new HashMap<>();
-        List<Event> pointers = new ArrayList<>();
+        List<Map.Entry<Coordinate, Event>> pointers = new ArrayList<>();
         for (Event event : events.events()) {
             FileKeys.Address address = FileKeys.parse(event.keyValue().key());
             if (!applications.contains(address.file().application())) continue;
-            if (address.isPointer()) pointers.add(event);
+            if (address.isPointer()) pointers.add(Map.entry(address.file(), event));
             else if (!event.isDelete())
                 released.computeIfAbsent(address.file(), file -> new HashMap<>())
                         .put(address.release(), StoredRelease.decode(event.keyValue()));
@@ -431,15 +431,12 @@ final class ApplicationFollower {
         long lock = 0;
         Set<String> changed = new LinkedHashSet<>();
         List<ApplicationState.Entry> entries = new ArrayList<>();
-        for (Event event : pointers) {
-            Coordinate file = FileKeys.parse(event.keyValue().key()).file();
-
+        for (Map.Entry<Coordinate, Event> moved : pointers) {
+            Coordinate file = moved.getKey();
+            Event event = moved.getValue();
             Optional<ApplicationState.Entry> entry = event.isDelete()
                     ? Optional.of(ApplicationState.Entry.deleted(file, event.revision()))
-                    : entry(
-                            file,
-                            Pointer.decode(event.keyValue()),
-                            parsed(event, released.getOrDefault(file, Map.of())));
+                    : parseEntry(file, Pointer.decode(event.keyValue()), released.getOrDefault(file, Map.of()));
             if (entry.isEmpty()) {
                 // The pointer names an earlier release, whose content is not in memory.
                 reload();
@@ -503,19 +500,19 @@ final class ApplicationFollower {
         load();
     }
 
-    private Map<Long, Loaded> parsed(Event event, Map<Long, StoredRelease> releases) {
-        Pointer pointer = Pointer.decode(event.keyValue());
-        Coordinate file = FileKeys.parse(event.keyValue().key()).file();
+    private Optional<ApplicationState.Entry> parseEntry(
+            Coordinate file, Pointer pointer, Map<Long, StoredRelease> releases) {
         Map<Long, Loaded> parsed = new HashMap<>();
         releases.forEach((number, release) -> parsed.put(number, reader.parse(file, pointer, release)));
-        return parsed;
+        return entry(file, pointer, parsed);
     }
 
     /** Builds a file's entry from the new releases and those in the state; empty if a release is in neither. */
     private Optional<ApplicationState.Entry> entry(Coordinate file, Pointer pointer, Map<Long, Loaded> fresh) {
-        if (pointer.served().isEmpty()) return Optional.of(ApplicationState.Entry.deleted(file, pointer.revision()));
+        Set<Long> served = pointer.served();
+        if (served.isEmpty()) return Optional.of(ApplicationState.Entry.deleted(file, pointer.revision()));
         Map<Long, Loaded> releases = new HashMap<>();
-        for (Long number : pointer.served()) {
+        for (Long number : served) {
             Loaded one = fresh.get(number);
             if (one == null) one = state.release(file, number);
             if (one == null) return Optional.empty();

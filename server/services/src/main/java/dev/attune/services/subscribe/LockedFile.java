@@ -68,9 +68,9 @@ final class LockedFile {
     private static long sumKeys(FileContent file) {
         Map<String, String> keys = file.keys();
         if (keys == null) return hash(0, file.sha256());
-        return keys.entrySet().stream()
-                .mapToLong(each -> hash(hash(0, each.getKey()), each.getValue()))
-                .sum();
+        long[] sum = {0};
+        keys.forEach((key, value) -> sum[0] += hash(hash(0, key), value));
+        return sum[0];
     }
 
     /** Covers the changes that no key shows, such as those of a document for one Spring profile. */

@@ -18,6 +18,7 @@ import dev.attune.services.files.LiveDocuments;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,8 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         Document document = document(file, stored, limits);
         Map<String, String> keys = document == null ? null : stored.fixed() ? document.undivided() : document.keys();
         if (keys != null) keys = PackedKeys.copyOf(PackedKeys.pack(keys, release.sha256()));
-        Map<String, String> pieces = document == null ? Map.of() : stored.pieces(document.values(), limits);
+        List<String> values = document == null ? List.of() : document.values();
+        Map<String, String> pieces = stored.pieces(values, limits);
         Layer layer = keys == null ? null : layer(file, stored, keys, pieces);
         FileContent content = new FileContent(
                 file.file(),
@@ -70,9 +72,8 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         boolean fixed = !pieces.isEmpty() && stored.fixed();
         Map<String, String> replaced = new LinkedHashMap<>(pieces);
         // Secrets in profile-specific documents are not among the keys.
-        if (document != null && keys != null && document.values().size() > keys.size())
-            for (String value : document.values())
-                for (String token : Secrets.tokens(value)) replaced.put(token, token);
+        if (keys != null && values.size() > keys.size())
+            for (String value : values) for (String token : Secrets.tokens(value)) replaced.put(token, token);
         // Clients parse a layer by its suffix, which would give keys to a file that is declared to have none.
         Bytes parsable = keys == null && stored.declaredFormat() != null ? Bytes.EMPTY : release.text();
         return new ParsedRelease(

@@ -70,9 +70,9 @@ public final class ProposedWrite {
 
     /** Returns the size of the keys and values. */
     public long measure() {
-        return writes.stream()
-                .mapToLong(each -> each.key().size() + each.value().size())
-                .sum();
+        long bytes = 0;
+        for (KeyValue each : writes) bytes += each.key().size() + each.value().size();
+        return bytes;
     }
 
     /** Frees the parsed releases. */

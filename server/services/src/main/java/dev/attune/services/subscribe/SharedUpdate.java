@@ -109,14 +109,16 @@ public final class SharedUpdate implements SubscriptionMessage {
 
     /** Estimates the memory of this update, with one encoded form. */
     long bytes() {
-        return update.files().stream().mapToLong(SharedUpdate::bytesOf).sum();
+        long bytes = 0;
+        for (FileContent each : update.files()) bytes += bytesOf(each);
+        return bytes;
     }
 
     /** Estimates the memory of one file in an update. */
     static long bytesOf(FileContent file) {
-        long text = Math.max(
-                file.text().size(),
-                file.layers().stream().mapToLong(SharedUpdate::countCharacters).sum());
+        long layers = 0;
+        for (FileLayer each : file.layers()) layers += countCharacters(each);
+        long text = Math.max(file.text().size(), layers);
         return TEXT_COPIES * Math.max(text, PackedKeys.countCharacters(file.keys()))
                 + (file.keys() == null ? 0 : (long) KEY_BYTES * file.keys().size());
     }

@@ -15,6 +15,7 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.FileTuning;
 import dev.attune.services.files.TuningEffect;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -81,12 +82,24 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
 
         if (RollbackHistory.hasSameValues(after, current))
             return Optional.of(new Restoration(before, declared.restore(before, old.bytes(), remaining)));
-        Document result = new InverseEdit(old, written)
-                .applyTo(now, remaining, disputed)
-                .orElseThrow(() -> refuse(
-                        disputed.isEmpty()
-                                ? "the earlier values do not fit into the current file"
-                                : "a later write has changed " + disputed));
+        // A preview plans the same undo several times.
+        Document result = snapshot.view()
+                .computeOnce(
+                        List.of(
+                                snapshot.file(),
+                                before.release().number(),
+                                after.release().number(),
+                                snapshot.current(),
+                                remaining,
+                                disputed),
+                        Document.class,
+                        () -> new InverseEdit(old, written)
+                                .applyTo(now, remaining, disputed)
+                                .orElseThrow(() -> refuse(
+                                        disputed.isEmpty()
+                                                ? "the earlier values do not fit into the current file"
+                                                : "a later write has changed " + disputed)));
+        snapshot.retain(result);
         if (!disputed.isEmpty() && result.bytes().equals(now.bytes())) return Optional.empty();
         UndefinedPlaceholders.warn(snapshot, old, now, result);
         return Optional.of(new Restoration(

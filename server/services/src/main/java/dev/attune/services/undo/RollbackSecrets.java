@@ -1,6 +1,8 @@
 package dev.attune.services.undo;
 
 import dev.attune.config.diff.ProfileKeys;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.CallerNames;
 import dev.attune.model.text.TextFile;
@@ -51,9 +53,13 @@ public final class RollbackSecrets {
         String file = snapshot.file().file();
 
         Map<String, String> values = new TreeMap<>(release.bindings());
-        values.putAll(ProfileKeys.read(
-                        file, release.formatOf(file), release.release().text(), NodeLimits.parsing())
-                .orElseGet(() -> Map.of(file, TextFile.shown(release.release().text()))));
+        String text = TextFile.shown(release.release().text());
+        Format format = release.formatOf(file);
+        // Without escapes, a value can have only what the text has.
+        boolean escapes = text.indexOf('\\') >= 0 || format == Format.XML;
+        if (values.isEmpty() && !escapes && !text.contains(SecretSyntax.ENCRYPTED_START)) return Map.of();
+        values.putAll(ProfileKeys.read(file, format, release.release().text(), NodeLimits.parsing())
+                .orElseGet(() -> Map.of(file, text)));
         Map<String, List<String>> secrets = new TreeMap<>();
         values.forEach((name, value) -> secrets.put(name, Secrets.tokens(value)));
         secrets.values().removeIf(List::isEmpty);

@@ -35,6 +35,7 @@ final class UndefinedPlaceholders {
 
     private static Set<String> listUsed(Document content) {
         return listTexts(content)
+                .filter(each -> each.contains("${"))
                 .flatMap(each -> WITHOUT_DEFAULT.matcher(each).results())
                 .map(each -> each.group(1))
                 .distinct()

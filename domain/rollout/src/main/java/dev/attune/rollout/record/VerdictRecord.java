@@ -7,6 +7,8 @@ package dev.attune.rollout.record;
  * @param reason the evidence, in a sentence (R8)
  */
 public record VerdictRecord(long step, Judgement judgement, double score, String reason) {
+    private static final String UNEVALUATED = "the guards could not be evaluated: ";
+
     /** The possible verdicts. Wire-stable: the ordinal is the wire number. */
     public enum Judgement {
         UNDECIDED,
@@ -21,6 +23,16 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
     public VerdictRecord {
         if (step < 1) throw new IllegalArgumentException("step: " + step + " (expected: >= 1)");
         if (reason.length() > RolloutRecord.REASON_MAX) reason = reason.substring(0, RolloutRecord.REASON_MAX);
+    }
+
+    /** Returns the reason of an undecided verdict whose guards did not run to their end. */
+    public static String describeUnevaluated(String cause) {
+        return UNEVALUATED + cause;
+    }
+
+    /** Returns whether a stored reason is from {@link #describeUnevaluated}. */
+    public static boolean isUnevaluated(String reason) {
+        return reason.startsWith(UNEVALUATED);
     }
 
     /**

@@ -16,16 +16,23 @@ public final class QueryTimeout {
 
     private QueryTimeout() {}
 
+    private static final class Exceeded extends AttuneException {
+        private static final long serialVersionUID = 1;
+
+        Exceeded() {
+            super(
+                    ErrorCode.TOO_LARGE,
+                    "The evaluation takes more than " + SECONDS
+                            + " seconds. Use a shorter time range, fewer points or a simpler expression.");
+        }
+    }
+
     /** Runs queries on the store, or fails with {@code TOO_LARGE} after the timeout. */
     static <T> T run(SignalStore store, LongSupplier nanoTime, Supplier<T> queries) {
         long start = nanoTime.getAsLong();
         return store.runLimited(
                 () -> {
-                    if (nanoTime.getAsLong() - start > TimeUnit.SECONDS.toNanos(SECONDS))
-                        throw new AttuneException(
-                                ErrorCode.TOO_LARGE,
-                                "The evaluation takes more than " + SECONDS
-                                        + " seconds. Use a shorter time range, fewer points or a simpler expression.");
+                    if (nanoTime.getAsLong() - start > TimeUnit.SECONDS.toNanos(SECONDS)) throw new Exceeded();
                 },
                 queries);
     }
@@ -33,5 +40,13 @@ public final class QueryTimeout {
     /** Returns whether an evaluation failed at a limit, and would fail again. */
     public static boolean needsBackoff(Throwable failure) {
         return failure instanceof AttuneException known && known.code() == ErrorCode.TOO_LARGE;
+    }
+
+    /** Describes such a failure of guards, whose time range and points nobody chooses. */
+    public static String describeForGuards(AttuneException failure) {
+        return failure instanceof Exceeded
+                ? "they took more than " + SECONDS
+                        + " seconds, so the leader lacks CPU time or they read too many series"
+                : String.valueOf(failure.getMessage());
     }
 }

@@ -60,7 +60,8 @@ final class StageWatch {
     private static final Comparator<StageReview> SEVERITY = Comparator.comparing(
                     (StageReview each) -> each.stage().verdict().rollsBack())
             .thenComparing(StageReview::concern)
-            .thenComparing(each -> each.stage().verdict());
+            .thenComparing(each -> each.stage().verdict())
+            .thenComparing(each -> VerdictRecord.isUnevaluated(each.stage().reason()));
 
     private final LeaderSignalStore signals;
     private final List<GuardSpec> guards;
@@ -153,7 +154,7 @@ final class StageWatch {
             worst = new StageVerdict(
                     worst.verdict(), "the metrics still show the release that was rolled back", worst.tiles());
         Judgement judgement = judgement(worst.verdict());
-        String reason = judgement == Judgement.UNDECIDED
+        String reason = judgement == Judgement.UNDECIDED && !VerdictRecord.isUnevaluated(worst.reason())
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + worst.reason()
                 : worst.reason();
         VerdictRecord verdict =
@@ -305,7 +306,7 @@ final class StageWatch {
         } catch (AttuneException e) {
             if (!QueryTimeout.needsBackoff(e)) throw e;
             retryMillis = nowMillis + QueryTimeout.BACKOFF_MILLIS;
-            timeoutReason = String.valueOf(e.getMessage());
+            timeoutReason = VerdictRecord.describeUnevaluated(QueryTimeout.describeForGuards(e));
         }
         StageVerdict known = withoutMetrics.get();
         return StageReview.of(new StageVerdict(Verdict.INCONCLUSIVE, timeoutReason, List.of())

@@ -22,6 +22,10 @@ public final class SimulatedCompany {
     public final MemoryPool memory;
     public final LeaderSignalStore store;
     public final SortedMap<SignalScope, List<Instance>> applications = new TreeMap<>();
+    /** The time that passes between two checks of a query's timeout. */
+    public long nanosPerCheck;
+
+    private long nanos;
     private long nowMillis = 1_700_000_400_000L;
 
     /** One instance. Tests set its behaviour. */
@@ -41,7 +45,7 @@ public final class SimulatedCompany {
     public SimulatedCompany(int applicationCount, int instanceCount, long poolBytes, long seed) {
         memory = new MemoryPool("signals", () -> poolBytes);
         Roster roster = new Roster(new MemoryPool("connections", () -> Long.MAX_VALUE / 100));
-        store = new LeaderSignalStore(roster, Steps.DEFAULT, memory, () -> 0);
+        store = new LeaderSignalStore(roster, Steps.DEFAULT, memory, () -> nanos += nanosPerCheck);
         store.begin(nowMillis);
         for (int app = 0; app < applicationCount; app++) {
             List<Instance> instances = new ArrayList<>();

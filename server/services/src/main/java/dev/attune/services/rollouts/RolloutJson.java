@@ -18,6 +18,7 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.VerdictRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,10 +47,10 @@ public final class RolloutJson {
 
     /** Returns the rollout without its targets. */
     public static RolloutInfo record(RolloutRecord record) {
-        return toInfo(record, record.targets());
+        return toInfo(record, record.targets(), record.reason());
     }
 
-    private static RolloutInfo toInfo(RolloutRecord record, int targets) {
+    private static RolloutInfo toInfo(RolloutRecord record, int targets, String reason) {
         RolloutPlan plan = record.plan();
         return new RolloutInfo(
                 record.number(),
@@ -60,7 +61,7 @@ public final class RolloutJson {
                         record.at().stage() + 1,
                         record.paused(),
                         record.phase().isEnd(),
-                        record.reason()),
+                        reason),
                 plan.author(),
                 plan.message(),
                 targets,
@@ -124,7 +125,7 @@ public final class RolloutJson {
                 ? rollout.record().targets()
                 : rollout.targets().size();
         return new RolloutResponse(
-                toInfo(rollout.record(), targets),
+                toInfo(rollout.record(), targets, findReason(rollout.record(), assessments)),
                 states,
                 inactive.isEmpty() ? null : new RolloutResponse.NotInEffect(inactive.size(), inactive.get(0)),
                 emptyToNull(assessments),
@@ -132,6 +133,16 @@ public final class RolloutJson {
                 positiveOrNull((int) rollout.targets().values().stream()
                         .filter(each -> each.progress().cause().isOrderlyStop())
                         .count()));
+    }
+
+    /** A client that waits prints only the reason, so a stage whose guards cannot be evaluated says so there. */
+    private static String findReason(RolloutRecord record, List<StageAssessment> assessments) {
+        return assessments.stream()
+                .filter(each -> each.step() == record.step() && !record.paused())
+                .map(StageAssessment::reason)
+                .filter(VerdictRecord::isUnevaluated)
+                .findFirst()
+                .orElse(record.reason());
     }
 
     private static RolloutResponse.@Nullable Restarts toRestarts(Rollout rollout) {

@@ -1,0 +1,35 @@
+package dev.attune.autopilot.verdicts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.autopilot.signals.SimulatedCompany;
+import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.tuning.signal.Steps;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class StageWatchTest {
+    @Test
+    void guardsThatTimeOut_saySo_andDecideOnceTheyAreInTime() {
+        SimulatedCompany company = new SimulatedCompany(1, 2, 8 << 20, 0);
+        for (int i = 0; i < 6; i++) company.step();
+        company.nanosPerCheck = TimeUnit.SECONDS.toNanos(11);
+        ReleaseTrial release =
+                new ReleaseTrial(company, new RolloutTimes(Steps.DEFAULT), company.applications.firstKey(), 1, false);
+
+        for (int i = 0; i < 15; i++) {
+            company.step();
+            assertThat(release.isDecided()).isFalse();
+            assertThat(release.reason())
+                    .matches(VerdictRecord::isUnevaluated)
+                    .contains("more than 10 seconds", "CPU time")
+                    .doesNotContain("fewer points");
+        }
+        company.nanosPerCheck = 0;
+        for (int i = 0; i < 6; i++) company.step();
+
+        release.isDecided();
+        assertThat(release.judgement()).as(release.reason()).isEqualTo(Judgement.PASSED);
+    }
+}

@@ -274,7 +274,7 @@ public final class SignalStore {
         return cause;
     }
 
-    /** Nothing is lost if only the series cannot be listed, as long as the name of its metric is. */
+    /** If the series cannot be listed, the name of its metric still is, and its instance counts as reporting. */
     private SampleOutcome discover(Sample sample, long nowMillis) {
         SeriesId id = sample.series();
         MetricCatalog catalog = stored.catalog;
@@ -289,10 +289,13 @@ public final class SignalStore {
             listScanStep = steps.at(nowMillis);
             catalog.unlistBefore(nowMillis - StoredSeries.DEPARTED_MILLIS);
         }
-        if (catalog.countListed() < limits.discoveredMax() && stored.hasRoom(stored.room.listed()))
+        boolean hasRoom = stored.hasRoom(stored.room.listed());
+        if (hasRoom && catalog.countListed() < limits.discoveredMax())
             catalog.list(stored.labels.share(id), single(sample), sample.atMillis());
         else catalog.noteUnlisted(id.metric(), sample.atMillis());
-        return SampleOutcome.DISCOVERED;
+        if (hasRoom) return SampleOutcome.DISCOVERED;
+        stored.reporting.record(id.instance(), steps.at(nowMillis));
+        return SampleOutcome.MEMORY_BUDGET;
     }
 
     private boolean evictIdleSeries(long nowMillis) {

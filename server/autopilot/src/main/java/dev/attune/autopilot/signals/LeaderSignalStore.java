@@ -238,7 +238,9 @@ public final class LeaderSignalStore {
         IngestResult taken = signals.take(
                 batch, joined.orElse(batch.source().instance()), joined.isPresent(), room(before), nowMillis);
         held.resize(Math.max(0, bytes.addAndGet(signals.bytes() - before)));
-        if (taken.measurements().containsKey(SampleOutcome.MEMORY_BUDGET)) memory.countRefusal();
+        // While other series have room, only the list of those without history is full, as in any large fleet.
+        if (taken.measurements().containsKey(SampleOutcome.MEMORY_BUDGET)
+                && room(signals.bytes()).kept() <= 0) memory.countRefusal();
         return taken;
     }
 

@@ -44,6 +44,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metrics of all applications together stay within their share of the memory budget. */
 class SignalMemoryTest {
@@ -63,7 +65,9 @@ class SignalMemoryTest {
         for (int app = 0; app < 10; app++)
             last = send("app" + app, "queue_length", 1_000, Measurement.Gauge.of(1), NOW);
 
-        assertThat(last.measurements()).containsOnlyKeys(SampleOutcome.DISCOVERED);
+        assertThat(last.measurements()).containsEntry(SampleOutcome.MEMORY_BUDGET, 1_000L);
+        assertThat(last.why()).contains("ATTUNE_HEAP");
+        assertThat(share.refused()).as("the doctor has nothing to report").isZero();
         var listing = store.ask(new SignalScope("prod", "app9"), NOW, LeaderSignalStore.View::store);
         assertThat(listing.metricNames(NOW).contains("queue_length")).isTrue();
         assertThat(listing.discovered(NOW)).isEmpty();
@@ -78,6 +82,7 @@ class SignalMemoryTest {
         send("small", "up", 1, Measurement.Gauge.of(1), NOW);
         assertThat(send("orders", "up", 4_000, Measurement.Gauge.of(1), NOW).why())
                 .contains("ATTUNE_HEAP");
+        assertThat(share.refused()).isPositive();
         store.step(NOW);
 
         assertThat(new DroppedMetrics(store).find(NOW)).singleElement().satisfies(problem -> {
@@ -253,17 +258,17 @@ class SignalMemoryTest {
         assertThat(new SignalBatch(origin, List.of(sample), List.of()).bytes()).isGreaterThan(100_000);
     }
 
-    @Test
-    void growingHistograms_areCountedAtOnce_andDoNotInterruptASmallApplication() {
-        String metric = "hikaricp_connections_usage_seconds";
+    @ParameterizedTest
+    @ValueSource(strings = {"http_server_requests_seconds", "hikaricp_connections_usage_seconds"})
+    void growingHistograms_areCountedAtOnce_andDoNotInterruptASmallApplication(String metric) {
         double[] buckets = IntStream.range(0, 4_096).asDoubleStream().toArray();
         var narrow = Measurement.Histogram.of(new double[] {1}, new double[] {1}, true);
         var wide = Measurement.Histogram.of(buckets, buckets, true);
         send("small", metric, 1, wide, NOW);
         assertThat(share.used()).isGreaterThan(4_096L * Double.BYTES);
-        send("large", metric, 70, narrow, NOW);
+        send("large", metric, 300, narrow, NOW);
 
-        assertThat(send("large", metric, 70, wide, NOW + 1).refused()).isPositive();
+        assertThat(send("large", metric, 300, wide, NOW + 1).refused()).isPositive();
         assertThat(share.used()).isBetween(LIMIT, LIMIT * 4 / 3);
         assertThat(send("small", metric, 1, wide, NOW + 1).refused()).isZero();
     }
@@ -293,8 +298,15 @@ class SignalMemoryTest {
         store.take(List.of(new SignalBatch(origin, List.of(), lines)), NOW);
     }
 
-    @Test
-    void seriesThatGrowWithTheirHistory_areTrimmedToTheLimit() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void seriesThatGrowWithTheirHistory_areTrimmedToTheLimit_whichIsALossIfAPolicyReadsThem(boolean read) {
+        if (read)
+            store.want(
+                    new SignalScope("prod", "orders"),
+                    "policy",
+                    List.of(Selector.parse("http_server_requests_seconds{uri=~'/orders/.*'}")),
+                    List.of());
         Measurement.Value latency = Measurement.Histogram.of(new double[] {0.001, 1}, new double[] {1, 1}, false);
         for (int step = 0; step < 200; step++) {
             long now = NOW + step * Steps.DEFAULT.millis();
@@ -305,7 +317,7 @@ class SignalMemoryTest {
             assertThat(share.used()).isLessThanOrEqualTo(LIMIT);
         }
         assertThat(share.used()).isGreaterThan(LIMIT / 2);
-        assertThat(share.refused()).isZero();
+        assertThat(share.refused() > 0).isEqualTo(read);
     }
 
     @Test

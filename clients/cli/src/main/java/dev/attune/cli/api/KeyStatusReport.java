@@ -80,8 +80,12 @@ public final class KeyStatusReport {
         List<String> lines = new ArrayList<>();
         for (var each : releases.entrySet()) {
             if (each.getValue() == 0) continue;
-            for (String line : describeEffects(awaitOutcome(each.getKey(), each.getValue())))
-                lines.add(releases.size() == 1 ? line : each.getKey() + ": " + line);
+            OutcomeResponse outcome = awaitOutcome(each.getKey(), each.getValue());
+            List<String> own = new ArrayList<>(describeEffects(outcome));
+            if (outcome.rejected() > 0)
+                own.add(SafeText.line("rejected or failed on " + outcome.rejected() + " of " + outcome.instances()
+                        + " instances: " + String.join("; ", outcome.reasons()) + ". See attune instances."));
+            for (String line : own) lines.add(releases.size() == 1 ? line : each.getKey() + ": " + line);
         }
         return lines;
     }

@@ -54,6 +54,19 @@ final class BlockedRepairTest extends VotingFixture {
     }
 
     @Test
+    void rollbackAfterARefusedWrite_namesACommandThatWorks_andReportsTheRejection() {
+        put(file, "size=0\n");
+        connectTwo();
+        connect("i3", new FullDisk());
+        exits(1, "set " + file + " size 1");
+
+        String advised = exits(1, "rollback " + file + " -y").replaceAll("(?s).*?run 'attune ([^']*)'.*", "$1");
+
+        assertThat(exits(0, advised + " -y --strategy immediate"))
+                .contains("rolled back 1 file", "rejected or failed on 1 of 3 instances", "disk is full");
+    }
+
+    @Test
     void rejectionByMost_advisesNothing() {
         connect("i1", new Pool());
         connect("i2", new FullDisk());

@@ -10,6 +10,7 @@ import dev.attune.tuning.signal.Steps;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -25,10 +26,11 @@ class CompanySizeTest {
     private static final int TRIALS = Integer.getInteger("attune.releases", 1);
     private static final int MINUTES_BEFORE = Integer.getInteger("attune.minutes", 4);
     private static final long SEED = Long.getLong("attune.seed", 0);
-    private static final int STEPS_MAX = 30;
+    private static final long TRIAL_MILLIS_MAX = ReleaseTrial.STAGE_MILLIS + 180_000;
 
     private final RolloutTimes times = new RolloutTimes(Steps.DEFAULT);
     private final Map<String, List<Long>> secondsByResult = new TreeMap<>();
+    private final LongSummaryStatistics evaluationMillis = new LongSummaryStatistics();
     private long rollouts;
 
     @Test
@@ -89,6 +91,9 @@ class CompanySizeTest {
                     "%s: %d of %d, after %d s (median), at most %d s%n",
                     result, seconds.size(), TRIALS, seconds.get(seconds.size() / 2), seconds.get(seconds.size() - 1));
         });
+        System.out.printf(
+                "CPU time of an evaluation: %.0f ms on average, at most %d ms%n",
+                evaluationMillis.getAverage(), evaluationMillis.getMax());
         assertThat(secondsByResult).containsOnlyKeys("broken FAILED", "harmless PASSED", "pool grown");
         assertThat(company.memory.used()).isLessThanOrEqualTo(company.memory.limit());
     }
@@ -111,7 +116,11 @@ class CompanySizeTest {
         ReleaseTrial trial = new ReleaseTrial(company, times, scope, ++rollouts, broken);
         long begun = company.nowMillis();
         return () -> {
-            if (!trial.isDecided() && !isOverdue(company, begun)) return false;
+            long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            boolean isDecided = trial.isDecided();
+            evaluationMillis.accept(
+                    (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before) / 1_000_000);
+            if (!isDecided && !isOverdue(company, begun)) return false;
             boolean isRight = broken
                     ? trial.judgement() == Judgement.FAILED && trial.reason().startsWith("errors")
                     : trial.judgement() == Judgement.PASSED && !trial.evidence().contains("codedWarnings");
@@ -136,7 +145,7 @@ class CompanySizeTest {
     }
 
     private static boolean isOverdue(SimulatedCompany company, long begunMillis) {
-        return company.nowMillis() - begunMillis >= STEPS_MAX * SimulatedCompany.STEP_MILLIS;
+        return company.nowMillis() - begunMillis >= TRIAL_MILLIS_MAX;
     }
 
     private void record(String result, SimulatedCompany company, long begunMillis) {

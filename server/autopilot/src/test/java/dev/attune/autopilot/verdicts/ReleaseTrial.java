@@ -23,10 +23,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** A release of a simulated application to one canary, for two minutes under the default guards. Not thread-safe. */
+/** A release of a simulated application to one canary, by default for two minutes, under the default guards. Not thread-safe. */
 final class ReleaseTrial {
+    static final long STAGE_MILLIS = 60_000 * Long.getLong("attune.stageMinutes", 2);
+
     private static final Strategy STAGE =
-            new Strategy.Progressive(List.of(Stage.count(1, 120_000, true)), Strategy.Tolerance.NONE, 1, 1, 1);
+            new Strategy.Progressive(List.of(Stage.count(1, STAGE_MILLIS, true)), Strategy.Tolerance.NONE, 1, 1, 1);
 
     private final SimulatedCompany company;
     private final RolloutTimes times;

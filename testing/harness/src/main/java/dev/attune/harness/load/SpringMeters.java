@@ -20,7 +20,7 @@ public final class SpringMeters {
     /** With {@code -Dattune.timers=sdk}, a timer is only a histogram, without the count, sum and maximum that the starter adds. */
     private static final boolean AS_STARTER = !"sdk".equals(System.getProperty("attune.timers"));
 
-    private static final int ROUTES = 60;
+    private static final int ROUTES = Integer.getInteger("attune.routes", 60);
     private static final double BUSIEST_PER_REPORT = 100;
     private static final double BUCKET_GROWTH = Math.log(1.05);
     private static final SortedMap<String, String> POOL = labels("pool", "HikariPool-1");

@@ -271,8 +271,9 @@ record HttpGuardEvaluator(
                         STALL_MILLIS,
                         2 * requests.intervalMillis(canaries) + query.steps().millis() / 2));
         Completed recent = countCompleted(requests, Math.min(observed, stall));
-        for (Completed each : List.of(recent, all))
-            if (each.expected >= EXPECTED_MIN && each.actual <= STALL_SHARE * each.expected)
+        for (Completed each : List.of(recent, all)) {
+            if (each.expected >= EXPECTED_MIN && each.actual <= STALL_SHARE * each.expected) {
+                if (query.mayLackReports(each.windowMillis)) return reportRefusedReports(guard);
                 return verdict(
                         guard,
                         observed >= stall
@@ -288,11 +289,14 @@ record HttpGuardEvaluator(
                         "the canaries stopped responding: they completed " + Math.round(each.actual)
                                 + " requests instead of about " + Math.round(each.expected)
                                 + " (4xx responses and abandoned requests do not count)");
+            }
+        }
         double relative = all.actual / all.expected - 1;
         double least = (1 - guard.margin()) * all.expected;
         String measured = describe("the rate of requests", relative, guard, nameReference(all.hasHistory)) + ": "
                 + Math.round(all.actual) + " completed, " + Math.round(all.expected) + " expected";
         if (all.actual >= least) return verdict(guard, Verdict.OK, relative, measured);
+        if (query.mayLackReports(observed)) return reportRefusedReports(guard);
         // Without a history the instances may always have had unequal shares, and without a baseline the load may have
         // fallen.
         boolean proven = all.hasHistory
@@ -305,10 +309,10 @@ record HttpGuardEvaluator(
     }
 
     /** The requests of all canaries in a window. {@code expected} is NaN if there is nothing to compare with. */
-    private record Completed(double actual, double expected, boolean hasHistory) {}
+    private record Completed(long windowMillis, double actual, double expected, boolean hasHistory) {}
 
     private Completed countCompleted(StepTotals requests, long windowMillis) {
-        if (windowMillis == 0) return new Completed(0, Double.NaN, false);
+        if (windowMillis == 0) return new Completed(0, 0, Double.NaN, false);
         long[] window = newest(endsAfter(), query.steps().count(windowMillis));
         ToDoubleFunction<String> now = id ->
                 Arrays.stream(read(window, end -> requests.count(id, end))).sum();
@@ -323,7 +327,10 @@ record HttpGuardEvaluator(
                 baseline.isEmpty() ? own : Math.min(own * others / average(reference, usual), Math.max(own, others));
         boolean history = !Double.isNaN(scaled);
         return new Completed(
-                serving.stream().mapToDouble(now).sum(), (history ? scaled : others) * serving.size(), history);
+                windowMillis,
+                serving.stream().mapToDouble(now).sum(),
+                (history ? scaled : others) * serving.size(),
+                history);
     }
 
     /** Leaves out the instances that missed the start of a window, unless all did. They would look like a fall in the load. */
@@ -414,6 +421,10 @@ record HttpGuardEvaluator(
 
     private GuardVerdict verdict(Guard guard, Verdict verdict, double relative, String reason) {
         return GuardVerdict.of(guard, verdict, relative, endsAfter().length, reason);
+    }
+
+    private GuardVerdict reportRefusedReports(Guard guard) {
+        return verdict(guard, Verdict.INCONCLUSIVE, Double.NaN, StallDetector.REPORTS_REFUSED);
     }
 
     private GuardVerdict reportMissingData(Guard guard) {

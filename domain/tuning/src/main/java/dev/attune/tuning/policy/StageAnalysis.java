@@ -246,9 +246,10 @@ public record StageAnalysis(
         for (GuardSpec guard : guards)
             if (guard instanceof GuardSpec.External each) verdict = addResult(verdict, guard, external.evaluate(each));
         // A deployment also takes instances out of service.
-        if (!stalled.isEmpty() && stage.changedBeside().isEmpty())
-            verdict = verdict.atLeast(Verdict.FAST_FAIL, stalled + ": the canaries stopped responding");
-        return verdict;
+        if (stalled.isEmpty() || !stage.changedBeside().isEmpty()) return verdict;
+        return query().mayLackReports(StallDetector.SILENT_MILLIS)
+                ? verdict.atLeast(Verdict.INCONCLUSIVE, StallDetector.REPORTS_REFUSED)
+                : verdict.atLeast(Verdict.FAST_FAIL, stalled + ": the canaries stopped responding");
     }
 
     private static StageVerdict addResult(StageVerdict verdict, GuardSpec guard, GuardVerdict result) {

@@ -3,6 +3,7 @@ package dev.attune.tuning.policy;
 import dev.attune.tuning.policy.GuardSampler.GroupValues;
 import dev.attune.tuning.policy.StageReview.Concern;
 import dev.attune.tuning.signal.ComparisonSide;
+import dev.attune.tuning.signal.SignalQuery;
 import dev.attune.tuning.traffic.RouteFinding;
 import dev.attune.tuning.traffic.StageTraffic;
 import dev.attune.tuning.traffic.Symptom;
@@ -27,6 +28,7 @@ final class StageReviewer {
     /** The symptoms that {@link HttpGuardEvaluator} finds in the totals if there are no routes. */
     private static final List<Symptom> LOSSES = List.of(Symptom.REJECTS, Symptom.ABANDONED);
 
+    private final SignalQuery query;
     private final long stepMillis;
     private final int stepsPerReport;
     private final long[] endsBefore;
@@ -42,6 +44,7 @@ final class StageReviewer {
     StageReviewer(StageAnalysis stage, TrafficReader reader, TrafficHistory beforeRollout, boolean isRepair) {
         HttpGuardEvaluator requests = stage.requests();
         this.isRepair = isRepair;
+        query = stage.query();
         stepMillis = stage.store().steps().millis();
         stepsPerReport = reader.countStepsPerReport(requests.canaries());
         endsBefore = requests.endsOfHistory();
@@ -141,7 +144,16 @@ final class StageReviewer {
         return Stream.concat(
                         traffic.findOnCanaries(onCanaries, margin).map(this::judgeCanaries).stream(),
                         traffic.findOnFleet(isRepair ? List.of() : symptoms, margin).map(this::judgeFleet).stream())
+                .map(this::allowForRefusedReports)
                 .max(Comparator.comparing(Objection::verdict).thenComparing(Objection::concern));
+    }
+
+    /** Requests that seem to vanish may be in reports that the leader has refused. */
+    private Objection allowForRefusedReports(Objection objection) {
+        RouteFinding finding = objection.finding;
+        return finding.symptom() == Symptom.VANISHES && query.mayLackReports(finding.steps() * stepMillis)
+                ? new Objection(finding, Verdict.INCONCLUSIVE, Concern.NONE, StallDetector.REPORTS_REFUSED)
+                : objection;
     }
 
     private Objection judgeCanaries(RouteFinding finding) {

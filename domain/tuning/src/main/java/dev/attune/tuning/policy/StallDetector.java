@@ -21,7 +21,11 @@ import java.util.stream.LongStream;
  */
 record StallDetector(SignalQuery query, ConnectedInstances fleet, StageReadings.Change change) {
     /** Independent of the metric step, because a healthy process can pause for seconds. */
-    private static final long SILENT_MILLIS = 60_000;
+    static final long SILENT_MILLIS = 60_000;
+
+    /** The reason of a verdict that waits, because silence would otherwise fail it. */
+    static final String REPORTS_REFUSED =
+            "metrics of the canaries are missing, but the leader was overloaded and has dropped reports; give it more CPU time";
 
     private static final int SILENT_POINTS_MIN = 3;
     private static final int STEADY_POINTS = 20;

@@ -111,6 +111,11 @@ public final class SignalQuery {
         return store.hasRoutes(instance, steps.at(firstEndMillis) - 1);
     }
 
+    /** Returns whether a report may be missing from the latest complete steps, so that the silence of an instance proves nothing. */
+    public boolean mayLackReports(long windowMillis) {
+        return store.refusedReportMillis() >= steps.windowEndMillis(nowMillis()) - windowMillis;
+    }
+
     /** Returns why the routes of some instances are unknown, and what to do. */
     public String describeRouteLoss() {
         return store.describeRouteLoss();

@@ -44,6 +44,7 @@ public final class SignalStore {
     // A full store is scanned once in a step.
     private long listScanStep = Long.MIN_VALUE;
     private long idleScanStep = Long.MIN_VALUE;
+    private long refusedReportMillis = Long.MIN_VALUE;
     private Runnable limitCheck = () -> {};
 
     /**
@@ -186,6 +187,15 @@ public final class SignalStore {
                     DroppedSeries.Reader.TOTALS,
                     SampleOutcome.MEMORY_BUDGET,
                     steps.at(nowMillis));
+    }
+
+    /** Sets when an overloaded node last refused a report, which may have been of any instance. */
+    public void noteRefusedReport(long atMillis) {
+        refusedReportMillis = atMillis;
+    }
+
+    long refusedReportMillis() {
+        return refusedReportMillis;
     }
 
     /**

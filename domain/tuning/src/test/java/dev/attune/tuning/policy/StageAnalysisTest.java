@@ -110,6 +110,19 @@ class StageAnalysisTest {
     }
 
     @Test
+    void aSilentCanary_failsOnlyIfNoReportWasRefusedMeanwhile() {
+        report(CHANGED - HOUR, CHANGED + 60_000, HEALTHY);
+        report(CHANGED + 60_000, NOW, HANGING);
+
+        store.noteRefusedReport(NOW - 30_000);
+        for (String guard : List.of(ERRORS, P95))
+            assertThat(evaluate(guard).verdict()).as(guard).isEqualTo(Verdict.INCONCLUSIVE);
+        store.noteRefusedReport(CHANGED);
+        for (String guard : List.of(ERRORS, P95))
+            assertThat(evaluate(guard).verdict()).as(guard).isEqualTo(Verdict.FAST_FAIL);
+    }
+
+    @Test
     void aCanaryThatWasIdleBefore_neitherFailsNorPasses() {
         report(CHANGED - HOUR, NOW, HANGING);
 

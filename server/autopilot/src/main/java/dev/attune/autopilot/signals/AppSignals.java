@@ -42,11 +42,13 @@ import org.jspecify.annotations.Nullable;
  * query that holds the monitor, up to the {@link QueryTimeout}.
  */
 final class AppSignals {
+    /** For this long, the doctor reports a loss. */
+    static final long DROPPED_MILLIS = 300_000;
+
     private static final long LINE_AGE_MILLIS_MAX = 600_000;
     private static final long LINE_FUTURE_MILLIS_MAX = 120_000;
     private static final int SOURCES_MAX = 2_000;
     private static final long SILENT_MILLIS = 3_600_000;
-    private static final long DROPPED_MILLIS = 300_000;
     private static final int WATCHES_MAX = 32;
     private static final int BASE_BYTES = 8 << 10;
     private static final int SOURCE_BYTES = 400;

@@ -7,7 +7,7 @@ import dev.attune.services.problems.ProblemSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the applications whose series a limit of this node's store has cost recently. Thread-safe. */
+/** Finds the applications whose series a limit of this node's store has cost recently, and reports that the node was too busy for. Thread-safe. */
 public final class DroppedMetrics implements ProblemSource {
     private final LeaderSignalStore signals;
 
@@ -18,6 +18,14 @@ public final class DroppedMetrics implements ProblemSource {
     @Override
     public List<OpenProblem> find(long nowMillis) {
         List<OpenProblem> found = new ArrayList<>();
+        if (signals.refusedReportMillis() >= nowMillis - AppSignals.DROPPED_MILLIS)
+            found.add(new OpenProblem(
+                    ProblemScope.CLUSTER,
+                    Finding.advice(
+                            "metrics-dropped",
+                            "reports",
+                            "A node could not keep up with the metrics of applications in the last 5 minutes, and dropped whole reports.",
+                            "Give it more CPU time, or send fewer series.")));
         for (SignalScope scope : signals.applications()) {
             List<String> metrics = signals.application(scope).droppedMetrics();
             if (metrics.isEmpty()) continue;

@@ -56,6 +56,7 @@ public final class LeaderSignalStore {
     private final RecentQueries warmUps = new RecentQueries();
     private final AtomicLong bytes = new AtomicLong();
     private volatile long lastStepMillis;
+    private volatile long refusedReportMillis = Long.MIN_VALUE;
     private final Steps steps;
     private final ConcurrentSkipListMap<SignalScope, AppSignals> applications = new ConcurrentSkipListMap<>();
     private final Map<SignalScope, SortedMap<String, ComparisonSide>> compared = new ConcurrentHashMap<>();
@@ -149,11 +150,22 @@ public final class LeaderSignalStore {
     public <T> T ask(SignalScope scope, long nowMillis, Function<View, T> question) {
         ConnectedInstances fleet = fleet(scope);
         AppSignals signals = applications.get(scope);
-        Function<SignalStore, T> limited =
-                store -> QueryTimeout.run(store, nanoTime, () -> question.apply(new View(store, fleet, nowMillis)));
+        Function<SignalStore, T> limited = store -> {
+            store.noteRefusedReport(refusedReportMillis);
+            return QueryTimeout.run(store, nanoTime, () -> question.apply(new View(store, fleet, nowMillis)));
+        };
         return signals == null
                 ? limited.apply(new SignalStore(scope.toString(), SignalLimits.DEFAULT, steps))
                 : signals.ask(limited);
+    }
+
+    /** Notes that this node had too much work in progress for a report. The SDK does not send it again. Does not block. */
+    void noteRefusedReport(long nowMillis) {
+        refusedReportMillis = nowMillis;
+    }
+
+    long refusedReportMillis() {
+        return refusedReportMillis;
     }
 
     /** Returns the connected instances, with the sides that {@link #compare} assigned. */

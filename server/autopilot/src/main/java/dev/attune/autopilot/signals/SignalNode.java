@@ -269,6 +269,7 @@ public final class SignalNode {
 
     private <T> CompletableFuture<T> admitted(long bytes, Supplier<CompletableFuture<T>> work) {
         if (!tryReserve(bytes)) {
+            signals.noteRefusedReport(dependencies.clock().millis());
             return CompletableFuture.failedFuture(
                     new AttuneException(ErrorCode.OVERLOADED, "Too many signals are in progress at this node."));
         }

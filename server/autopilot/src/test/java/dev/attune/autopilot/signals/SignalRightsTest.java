@@ -84,7 +84,10 @@ final class SignalRightsTest {
 
         var batch = node.take(List.of(), 3 << 20);
         var query = node.ask(Bytes.utf8("{\"ask\":\"list\",\"environment\":\"e\",\"application\":\"a\"}"));
+        DroppedMetrics doctor = new DroppedMetrics(node.signals());
+        assertThat(doctor.find(System.currentTimeMillis())).isEmpty();
         assertThat(node.take(List.of(), 3 << 20)).isCompletedExceptionally();
+        assertThat(doctor.find(System.currentTimeMillis()).toString()).contains("dropped whole reports");
         assertThat(memory.requests().used()).as("one batch and the query").isBetween((3L << 20) + 1, (6L << 20) - 1);
 
         while (!tasks.isEmpty()) tasks.remove().run();

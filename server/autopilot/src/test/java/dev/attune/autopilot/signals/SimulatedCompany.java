@@ -32,6 +32,9 @@ public final class SimulatedCompany {
     public static final class Instance {
         public final String id;
         public boolean broken;
+        /** Whether the leader refuses its reports, as an overloaded one does. */
+        public boolean refused;
+
         public int poolSize = 4;
         public int poolNeeded;
         private final SpringMeters meters;
@@ -69,8 +72,12 @@ public final class SimulatedCompany {
     /** Lets every instance report once, and begins the next step. */
     public void step() {
         applications.forEach((scope, instances) -> {
-            for (int i = 0; i < instances.size(); i++)
-                store.take(List.of(collect(scope, instances.get(i))), nowMillis + STEP_MILLIS * i / instances.size());
+            for (int i = 0; i < instances.size(); i++) {
+                SignalBatch report = collect(scope, instances.get(i));
+                long atMillis = nowMillis + STEP_MILLIS * i / instances.size();
+                if (instances.get(i).refused) store.noteRefusedReport(atMillis);
+                else store.take(List.of(report), atMillis);
+            }
         });
         nowMillis += STEP_MILLIS;
         store.step(nowMillis);

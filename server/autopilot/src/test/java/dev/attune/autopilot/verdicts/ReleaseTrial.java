@@ -30,9 +30,10 @@ final class ReleaseTrial {
     private static final Strategy STAGE =
             new Strategy.Progressive(List.of(Stage.count(1, STAGE_MILLIS, true)), Strategy.Tolerance.NONE, 1, 1, 1);
 
+    final SimulatedCompany.Instance canary;
+
     private final SimulatedCompany company;
     private final RolloutTimes times;
-    private final SimulatedCompany.Instance canary;
     private final Rollout rollout;
     private final StageWatch watch;
     private StageWatch.Finding finding;

@@ -32,4 +32,20 @@ class StageWatchTest {
         release.isDecided();
         assertThat(release.judgement()).as(release.reason()).isEqualTo(Judgement.PASSED);
     }
+
+    @Test
+    void reportsThatTheLeaderRefuses_neitherFailNorPassTheCanary() {
+        SimulatedCompany company = new SimulatedCompany(1, 2, 8 << 20, 0);
+        for (int i = 0; i < 6; i++) company.step();
+        ReleaseTrial release =
+                new ReleaseTrial(company, new RolloutTimes(Steps.DEFAULT), company.applications.firstKey(), 1, false);
+
+        for (int i = 0; i < 18; i++) {
+            release.canary.refused = i >= 8;
+            company.step();
+            assertThat(release.isDecided()).as(release.reason()).isFalse();
+        }
+
+        assertThat(release.evidence()).contains("the leader was overloaded");
+    }
 }

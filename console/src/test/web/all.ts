@@ -1,4 +1,5 @@
 import "./archive";
+import "./bake";
 import "./components";
 import "./content";
 import "./flags";

@@ -139,6 +139,15 @@ export interface components {
             to: string;
             reason: string;
         };
+        BakeInfo: {
+            application: string;
+            /** @description baking, no-harm-seen, worse or not-judged */
+            result: string;
+            /** @description The figures, or why the write was not judged. Absent while it is baking. */
+            detail?: string;
+            /** @description When the bake time ends. Present only while it is baking. */
+            until?: string;
+        };
         BrowserSessionInfo: {
             expires?: string;
             name?: string;
@@ -883,6 +892,13 @@ export interface components {
             applicationApprovals?: {
                 [key: string]: number;
             };
+            /**
+             * Format: int32
+             * @description The bake time, 180 to 3600, or 0 for none. Absent to keep it.
+             */
+            bakeSeconds?: number;
+            /** @description Whether Attune undoes a write after which an application is clearly worse. Absent to keep it. */
+            bakeUndo?: boolean;
         };
         EnvironmentSettingsRequestFreeze: {
             from?: string;
@@ -922,6 +938,13 @@ export interface components {
             applicationApprovals?: {
                 [key: string]: number;
             };
+            /**
+             * Format: int32
+             * @description The bake time; 0 if it is off. Absent for the default, 300.
+             */
+            bakeSeconds?: number;
+            /** @description True if Attune undoes a write after which an application is clearly worse; otherwise absent. */
+            bakeUndo?: boolean;
         };
         EnvironmentSettingsResponseFreeze: {
             from: string;
@@ -1210,6 +1233,67 @@ export interface components {
             /** @description Why the rollout would be refused; absent if the guards are ready. */
             problem?: string;
         };
+        HarmList: {
+            findings: components["schemas"]["HarmListEntry"][];
+        };
+        HarmListEntry: {
+            application: string;
+            /** @description worse; undone, until it recovers; or not-recovered, two minutes after an undo */
+            state: string;
+            /** @description When the harm was found. */
+            since: string;
+            /** @description The figures before and after. */
+            figures: string;
+            /** @description dies, fails, rejects, redirects, silent, slows or new-error */
+            kind: string;
+            /** @description Such as why the write was not undone automatically. */
+            remark?: string;
+            /** @description The writes that took effect before the harm began, oldest first. */
+            writes: components["schemas"]["HarmListSuspect"][];
+            /** @description The application's totals in each metric step, until the state last changed. */
+            chart: components["schemas"]["HarmListPoint"][];
+        };
+        HarmListPoint: {
+            /** @description The end of the step. */
+            time: string;
+            /** Format: int64 */
+            succeeded: number;
+            /**
+             * Format: int64
+             * @description 5xx responses.
+             */
+            failed: number;
+            /**
+             * Format: int64
+             * @description Redirects, 4xx responses and abandoned requests.
+             */
+            other: number;
+            /**
+             * Format: double
+             * @description Absent without a successful request.
+             */
+            meanMillis?: number;
+            /** Format: int64 */
+            errorLines: number;
+        };
+        HarmListSuspect: {
+            /**
+             * Format: int64
+             * @description Identifies the write, as for an undo.
+             */
+            revision: number;
+            time: string;
+            author: string;
+            /** @description The first of the changed keys, or the names of files without keys. */
+            keys: string[];
+            /** Format: int32 */
+            moreKeys?: number;
+            /** @description The command that undoes it; absent for a restart. */
+            undo?: string;
+            /** @description Whether the undo route accepts it, which it does not for a canary rule or a restart. */
+            undoable: boolean;
+            undoneBy?: string;
+        };
         HistoryPage: {
             writes: components["schemas"]["HistoryPageWrite"][];
             /**
@@ -1262,6 +1346,8 @@ export interface components {
             moreFiles?: number;
             /** @description Present if the write was released, and a rollback has undone it since. */
             undone?: components["schemas"]["HistoryPageUndo"];
+            /** @description The results of its bake time, for the first 200 applications that use it and report metrics or logs, the worse ones first. Absent for none. */
+            bake?: components["schemas"]["BakeInfo"][];
             change?: string;
             approvers?: string[];
             /** @description Who released the change request, unless that was its author. */
@@ -3127,6 +3213,7 @@ export type AuditVerification = components['schemas']['AuditVerification'];
 export type BacktestResponse = components['schemas']['BacktestResponse'];
 export type BacktestResponseReport = components['schemas']['BacktestResponseReport'];
 export type BacktestResponseStep = components['schemas']['BacktestResponseStep'];
+export type BakeInfo = components['schemas']['BakeInfo'];
 export type BrowserSessionInfo = components['schemas']['BrowserSessionInfo'];
 export type BrowserSessionRequest = components['schemas']['BrowserSessionRequest'];
 export type CallerInfo = components['schemas']['CallerInfo'];
@@ -3240,6 +3327,10 @@ export type GroupList = components['schemas']['GroupList'];
 export type GroupListEntry = components['schemas']['GroupListEntry'];
 export type GroupRequest = components['schemas']['GroupRequest'];
 export type GuardReadiness = components['schemas']['GuardReadiness'];
+export type HarmList = components['schemas']['HarmList'];
+export type HarmListEntry = components['schemas']['HarmListEntry'];
+export type HarmListPoint = components['schemas']['HarmListPoint'];
+export type HarmListSuspect = components['schemas']['HarmListSuspect'];
 export type HistoryPage = components['schemas']['HistoryPage'];
 export type HistoryPageFile = components['schemas']['HistoryPageFile'];
 export type HistoryPageUndo = components['schemas']['HistoryPageUndo'];

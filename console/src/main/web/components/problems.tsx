@@ -19,6 +19,7 @@ function findPage({ code, subject, environment, applications = [] }: ProblemList
   if (!environment) return undefined;
   if (code.startsWith("rollout-")) return at.rollout(environment, Number(subject.split("/")[1]));
   if (code === "channel-failing") return at.section(environment, "notifications");
+  if (code === "worse-after-write" && applications[0]) return at.story(environment, applications[0]);
   return applications[0] && at.application(environment, applications[0]);
 }
 

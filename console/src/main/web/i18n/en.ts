@@ -374,6 +374,8 @@ export const en = {
     "release-rejected": "Release rejected",
     "instances-died": "Instances died",
     "start-failed": "Start failed",
+    harm: "Worse after a write",
+    "rollout-waiting": "Rollout waits for a person",
     "tuning-alert": "Tuning alert",
     problem: "Problem",
   },
@@ -1030,6 +1032,32 @@ export const en = {
   period: "Period",
   repeated: (count: number, since: string) => `${count} times since ${since}`,
   compareWithMetric: "Compare with a metric",
+
+  // Bake time
+  bakeTime: "Bake time",
+  bakeSeconds: "Bake time (seconds)",
+  bakeSecondsHelp:
+    "For this long after a write, Attune compares each application with the minutes before. 180 to 3600, or 0 for off.",
+  bakeUndo: "Undo a write automatically if an application is clearly worse after it",
+  bakingUntil: (time: string) => `Baking until ${time}`,
+  bakeResults: { "no-harm-seen": "No harm seen", worse: "Worse", "not-judged": "Not judged" },
+  worseSince: (application: string, writes: number) =>
+    `${application} is worse since ${writes > 1 ? `${writes} writes` : "a write"}`,
+  harmStates: {
+    worse: "Worse",
+    undone: "Undone, waiting for recovery",
+    "not-recovered": "Not recovered after an undo",
+  },
+  notRecoveredHelp: "It needs a restart, or there is another cause.",
+  suspect: "Suspect",
+  changedKeys: "Changed keys",
+  writeNumber: (revision: number) => `Write ${revision}`,
+  undoWrite: "Undo this write",
+  responses: { all: "Requests", succeeded: "Succeeded", other: "Redirects, 4xx and abandoned" },
+  meanDuration: "Mean duration",
+  errorLines: "Error lines",
+  countPer: (subject: string, step: string) => `${subject} per ${step}`,
+  chartUntil: (subject: string, time: string) => `${subject}, until ${time}`,
 };
 
 /** Everything that the console says. Each language has the same words; the compiler sees to it. */

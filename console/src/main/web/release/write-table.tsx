@@ -12,6 +12,7 @@ import { Table } from "../ui/table";
 import { Time, clock, fully } from "../ui/time";
 import { localize } from "../i18n/server";
 import { t, translate } from "../i18n/words";
+import { BakeResults } from "./bake-results";
 import { RollbackToTimeDialog } from "./rollback-to-time";
 import { UndoDialog } from "./undo-dialog";
 
@@ -129,15 +130,17 @@ function Importers({ names, incomplete }: { names: string[]; incomplete?: boolea
 
 function WriteDetails({ write, mixed }: { write: Write; mixed?: boolean }) {
   const { environment, message, files, moreFiles, rollout, change, steps, since, importers, delivery, reason } = write;
+  const byServer = files[0]?.action === "tuning" || write.author === "attune:bake-time";
   return (
     <>
       {write.emergency && <Pill tone="warning" label={t.emergencyRelease} />}{" "}
-      {files[0]?.action === "tuning" ? localize(message) : message.split("\n", 1)[0]}
+      {byServer ? localize(message) : message.split("\n", 1)[0]}
       {files.map((file) => (
         <FileEdit environment={environment} edit={file} mixed={mixed} />
       ))}
       {moreFiles && <small class="block">{t.andMore(moreFiles)}</small>}
       {reason && <small class="block">{localize(reason)}</small>}
+      {write.bake && <BakeResults results={write.bake} owner={files[0]?.application} />}
       {write.undone && (
         <small class="block">
           {t.undoneBy(write.undone.by)}, <Time at={write.undone.time} />

@@ -4,7 +4,7 @@ export type Point = [time: number, value: number | null];
 export interface ChartProps {
   label: string;
   title?: string;
-  series: { label: string; color: "accent" | "baseline" | "violet"; points: Point[]; stepped?: boolean }[];
+  series: { label: string; color: "accent" | "baseline" | "violet" | "red"; points: Point[]; stepped?: boolean }[];
   since: number;
   until: number;
   format: (value: number) => string;

@@ -33,8 +33,8 @@ export function Chart(props: ChartProps) {
       <figcaption class="chart-legend row">
         {props.title && <strong>{props.title}</strong>}
         {legend.length > 1 &&
-          legend.map(({ label, color }) => (
-            <small data-color={color} style={{ "--swatch": `var(--${color})` }}>
+          legend.map(({ label, color }, i) => (
+            <small class={i < props.series.length ? undefined : "limit"} style={{ "--swatch": `var(--${color})` }}>
               {label}
             </small>
           ))}

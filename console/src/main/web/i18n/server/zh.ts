@@ -1,4 +1,5 @@
 import { type Catalog, createTranslator } from "./translator";
+import bake from "./zh/bake.json";
 import common from "./zh/common.json";
 import files from "./zh/files.json";
 import instances from "./zh/instances.json";
@@ -9,6 +10,7 @@ import rollouts from "./zh/rollouts.json";
 import tuning from "./zh/tuning.json";
 
 export const catalog: Catalog = {
+  ...bake,
   ...common,
   ...files,
   ...instances,

@@ -6,7 +6,7 @@ import { EnvironmentName } from "../../components/environment";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
-import { Field } from "../../ui/fields";
+import { Checkbox, Field } from "../../ui/fields";
 import { Form, FormValues } from "../../ui/form";
 import { Page } from "../../ui/page";
 import { Shown } from "../../ui/shown";
@@ -17,7 +17,10 @@ import { t } from "../../i18n/words";
 
 type Freeze = EnvironmentSettings["freezes"][number];
 
-/** The approvals, retention and freeze windows of an environment. */
+/** The server omits the default. */
+const BAKE_SECONDS = 300;
+
+/** The approvals, retention, bake time and freeze windows of an environment. */
 export function SettingsPage({ env }: { env: string }) {
   const path = api`envs/${env}/settings`;
   const settings = useLive<EnvironmentSettings>(path, {}, 60);
@@ -35,6 +38,8 @@ export function SettingsPage({ env }: { env: string }) {
       keepReleases: values.number("keepReleases"),
       keepDays: values.number("keepDays"),
     }));
+  const saveBake = (values: FormValues) =>
+    update(() => ({ bakeSeconds: values.number("bakeSeconds"), bakeUndo: values.has("bakeUndo") }));
   const add = (freeze: Freeze) => update(({ freezes }) => ({ freezes: [...freezes, freeze] }));
   const remove = (freeze: Freeze) =>
     confirmAction({
@@ -49,7 +54,15 @@ export function SettingsPage({ env }: { env: string }) {
   return (
     <Page title={t.environmentSettings} status={<EnvironmentName name={env} />}>
       <Shown of={settings}>
-        {({ approvals, applicationApprovals = {}, keepReleases, keepDays, freezes }) => (
+        {({
+          approvals,
+          applicationApprovals = {},
+          keepReleases,
+          keepDays,
+          bakeSeconds = BAKE_SECONDS,
+          bakeUndo,
+          freezes,
+        }) => (
           <>
             <Card padded title={t.approvalsAndRetention}>
               <Form action={t.save} blocked={blocked} onSubmit={save}>
@@ -72,6 +85,20 @@ export function SettingsPage({ env }: { env: string }) {
                   />
                   <Field name="keepDays" {...count} label={t.keepDays} initial={keepDays} help={t.keepHelp} />
                 </div>
+              </Form>
+            </Card>
+            <Card padded title={t.bakeTime}>
+              <Form action={t.save} blocked={blocked} onSubmit={saveBake}>
+                <Field
+                  name="bakeSeconds"
+                  {...count}
+                  label={t.bakeSeconds}
+                  initial={bakeSeconds}
+                  help={t.bakeSecondsHelp}
+                />
+                <Checkbox name="bakeUndo" defaultChecked={bakeUndo}>
+                  {t.bakeUndo}
+                </Checkbox>
               </Form>
             </Card>
             <Card

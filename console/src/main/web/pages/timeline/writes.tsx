@@ -12,6 +12,7 @@ import { Shown } from "../../ui/shown";
 import { Pager } from "../../ui/table";
 import { zoneName } from "../../ui/time";
 import { t } from "../../i18n/words";
+import { HarmCards } from "./harm";
 
 const DAY = 86_400_000;
 const RECENT_DAYS = 7;
@@ -48,6 +49,7 @@ export function TimelinePage({ env, app, query }: { env: string; app?: string; q
   const { all, people, policies } = t.eventSources;
   return (
     <Page title={t.timeline} crumbs={app ? applicationCrumbs(env, app) : undefined}>
+      <HarmCards env={env} app={app} />
       <RestartNotices env={env} app={app} />
       <HistoryGaps of={history.value} />
       <Card

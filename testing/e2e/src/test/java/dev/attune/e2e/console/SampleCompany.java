@@ -237,7 +237,7 @@ final class SampleCompany implements AutoCloseable {
         return config;
     }
 
-    private static Measurement measureRequests(String suffix, String status, double increase) {
+    static Measurement measureRequests(String suffix, String status, double increase) {
         return Measurement.now(
                 "http_server_requests_seconds_" + suffix,
                 Map.of("uri", "/", "status", status),

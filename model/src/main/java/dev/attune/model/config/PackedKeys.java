@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class PackedKeys extends AbstractMap<String, String> {
     private static final int KEYS_MIN = 4_096;
     private static final int CHARACTERS_PER_KEY = 100;
-    private static final Map<String, String> NO_KEYS = new FrozenKeys(Map.of());
 
     private final String text;
     // Where each key and each value starts, and then the end of the text.
@@ -71,8 +70,7 @@ public final class PackedKeys extends AbstractMap<String, String> {
 
     /** Returns an unmodifiable copy in the same order. Packed keys and earlier copies are shared instead. */
     public static Map<String, String> copyOf(Map<String, String> keys) {
-        if (keys instanceof PackedKeys || keys instanceof FrozenKeys) return keys;
-        return keys.isEmpty() ? NO_KEYS : new FrozenKeys(keys);
+        return keys instanceof PackedKeys || keys instanceof FrozenKeys ? keys : new FrozenKeys(keys);
     }
 
     /** Returns the key and value at a position in document order. */

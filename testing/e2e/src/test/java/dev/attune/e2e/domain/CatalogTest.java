@@ -127,9 +127,9 @@ final class CatalogTest extends SharedNodeFixture {
 
         ok("environment rename baked oven");
 
-        assertThat(ok("environment settings oven -o json")).contains("\"bakeSeconds\": 600", "\"bakeUndo\": true");
+        assertThat(ok("environment settings oven -o json")).contains("\"bakeSeconds\" : 600", "\"bakeUndo\" : true");
         assertThat(ok("environment settings oven --bake-time off -o json"))
-                .contains("\"bakeSeconds\": 0")
+                .contains("\"bakeSeconds\" : 0")
                 .doesNotContain("bakeUndo");
         assertThat(ok("environment settings oven --bake-time 5m -o json")).doesNotContain("bake");
     }

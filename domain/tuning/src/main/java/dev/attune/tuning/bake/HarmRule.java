@@ -39,7 +39,9 @@ final class HarmRule {
             new Threshold(Harm.Kind.REJECTS, 0.5, true, false),
             new Threshold(Harm.Kind.REDIRECTS, 0.5, true, false));
     private static final List<Threshold> OF_PART = List.of(
-            new Threshold(Harm.Kind.FAILS, 0.8, false, false), new Threshold(Harm.Kind.REJECTS, 0.8, true, false));
+            new Threshold(Harm.Kind.FAILS, 0.8, false, false),
+            new Threshold(Harm.Kind.REJECTS, 0.8, true, false),
+            new Threshold(Harm.Kind.REDIRECTS, 0.8, true, false));
 
     private final Reference reference;
     private final List<Period> steps;
@@ -101,9 +103,11 @@ final class HarmRule {
     private Optional<Found> findShare(
             List<Threshold> thresholds, String name, Function<Period, Responses> subject, int requestsMin) {
         if (!reference.covers(subject)) return Optional.empty();
-        Responses after = Period.total(steps, subject);
+        // A burst of 70 seconds reaches into each third of a later window, but it has ended by then.
+        Responses newest = Responses.NONE;
+        for (int i = steps.size() - 1; i >= 0 && newest.all() == 0; i--) newest = subject.apply(steps.get(i));
         for (Threshold each : thresholds) {
-            if (each.kind.count(after) == 0) continue;
+            if (each.kind.count(newest) == 0) continue;
             Optional<Found> found = findWindow(
                             each.sure ? SURE_STEPS : LASTING_STEPS, requestsMin, step -> subject.apply(step)
                                     .all())

@@ -7,7 +7,7 @@ import java.util.function.Function;
  * How an application did before a write.
  *
  * @param step the step of the write
- * @param usual about ten minutes, without the periods in which harm was found
+ * @param usual about ten minutes, without outages and the periods in which harm was found
  * @param latest the last moments, which show an incident that had already begun
  * @param stepsPerReport 6 for an application that reports once a minute, as with OpenTelemetry's defaults
  * @param longHistory whether the application has been followed for an hour, which silence and new errors need

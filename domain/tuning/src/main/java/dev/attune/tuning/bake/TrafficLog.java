@@ -29,6 +29,8 @@ public final class TrafficLog {
     private static final int LATEST_STEPS = 3;
     private static final int BLOCK_STEPS = 12;
     private static final int BLOCKS = 5;
+    private static final int OUTAGE_FAILURES_MIN = 5;
+    private static final double OUTAGE_RISE = 0.5;
     private static final int POINTS = 100;
     private static final int GAP_STEPS_MAX = 9;
     private static final int GAPS_AVERAGED = 200;
@@ -180,12 +182,20 @@ public final class TrafficLog {
     }
 
     private void addToBlock(long number, Period period) {
-        if (number <= ignoredUntilStep) return;
+        if (number <= ignoredUntilStep || isOutage(period)) return;
         boolean isFull =
                 blocks.isEmpty() || blocks.get(blocks.size() - 1).period.steps() == BLOCK_STEPS;
         Period before = isFull ? Period.NONE : blocks.remove(blocks.size() - 1).period;
         blocks.add(new Block(number, Period.sum(List.of(before, period))));
         if (blocks.size() > BLOCKS) blocks.remove(0);
+    }
+
+    /** An outage in the reference would hide the next harm. A write during one is compared with its latest steps instead. */
+    private boolean isOutage(Period period) {
+        Responses now = period.total();
+        if (now.failed() < OUTAGE_FAILURES_MIN || blocks.isEmpty()) return false;
+        Responses usual = Period.total(blocks.stream().map(Block::period).toList(), Period::total);
+        return now.failed() / now.all() >= usual.failed() / usual.all() + OUTAGE_RISE;
     }
 
     private int countStepsPerReport() {
@@ -218,7 +228,8 @@ public final class TrafficLog {
     /** Returns how the application did before a recent step. */
     Reference readReference(long end) {
         List<Period> parts = new ArrayList<>(blocks.stream().map(Block::period).toList());
-        parts.addAll(select(Math.max(step - SINGLE_STEPS, ignoredUntilStep + 1), end));
+        for (Period each : select(Math.max(step - SINGLE_STEPS, ignoredUntilStep + 1), end))
+            if (!isOutage(each)) parts.add(each);
         int stepsPerReport = countStepsPerReport();
         return new Reference(
                 end,

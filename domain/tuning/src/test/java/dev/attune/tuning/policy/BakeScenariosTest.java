@@ -48,6 +48,17 @@ final class BakeScenariosTest {
                 harmful("a limiter refuses two thirds", Harm.Kind.REJECTS, false, 180, x -> x.filter(ALL, 429, 0.67)),
                 harmful("everything is redirected", Harm.Kind.REDIRECTS, true, 80, x -> x.answer(ALL, 302, 1)),
                 harmful("a small route fails", Harm.Kind.FAILS, false, 180, x -> x.answer(PAY, 500, 1)),
+                harmful("a route is redirected", Harm.Kind.REDIRECTS, false, 140, x -> x.answer(ITEM, 302, 1)),
+                Arguments.of(
+                        Named.of(
+                                "a route fails soon after an unrelated outage",
+                                new RouteScenario("after an outage", 1, x -> {
+                                    x.when(x.time > -300 && x.time < -70, () -> x.answer(ALL, 500, 1));
+                                    x.when(x.hasRelease, () -> x.answer(PAY, 500, 1));
+                                })),
+                        Harm.Kind.FAILS,
+                        false,
+                        180),
                 harmful("a route answers 404", Harm.Kind.REJECTS, false, 140, x -> x.answer(ITEM, 404, 1)),
                 harmful("five times as slow", Harm.Kind.SLOWS, false, 140, x -> x.slow(ALL, 5)),
                 harmful(
@@ -80,6 +91,10 @@ final class BakeScenariosTest {
                         "bursts of errors",
                         1,
                         x -> x.when(x.time > 0 && x.time % 100 < 15, () -> x.answer(ALL, 502, 0.7))),
+                new RouteScenario(
+                        "a minute of errors",
+                        1,
+                        x -> x.when(x.time > 40 && x.time < 110, () -> x.answer(ALL, 502, 0.45))),
                 new RouteScenario(
                         "a scanner far above the load",
                         1,

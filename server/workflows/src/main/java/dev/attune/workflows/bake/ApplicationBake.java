@@ -217,16 +217,16 @@ final class ApplicationBake {
     }
 
     private Suspect describe(StoreView view, FileUsers users, TracedWrite write) {
-        List<String> keys = write.listKeys(view, file -> users.uses(application.application(), file));
+        TracedWrite.Keys keys = write.listKeys(view, file -> users.uses(application.application(), file));
         return new Suspect(
                 write.revision(),
                 write.timeMillis(),
                 write.readAuthor(view),
-                keys.stream()
+                keys.first().stream()
                         .limit(KEYS_SHOWN)
                         .map(each -> Excerpts.truncate(each, KEY_LENGTH_MAX))
                         .toList(),
-                Math.max(0, keys.size() - KEYS_SHOWN),
+                Math.max(0, keys.count() - KEYS_SHOWN),
                 AutomaticUndo.toCommand(write),
                 AutomaticUndo.isUndoable(write),
                 write.findUndoer(view).orElse(""));

@@ -1,6 +1,5 @@
 package dev.attune.workflows.history;
 
-import dev.attune.api.ApiValues;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.WriteRecord.Action;
@@ -15,9 +14,10 @@ import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.secrets.Secrets;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -69,22 +69,23 @@ public final class TracedWrite {
         return new WriteResultReader(view.store(), rollouts, view, environment).read(write);
     }
 
+    /** The first of some keys, and the number of all. */
+    public record Keys(List<String> first, int count) {}
+
     /** Returns the keys that it changed in the selected files. A file without known keys stands for them. */
-    public List<String> listKeys(StoreView view, Predicate<Coordinate> selected) {
+    public Keys listKeys(StoreView view, Predicate<Coordinate> selected) {
         EditComparison comparison = new EditComparison(view, "");
-        List<String> names = new ArrayList<>();
+        Set<String> names = new LinkedHashSet<>();
+        int unlisted = 0;
         for (Edit edit : complete(view).files()) {
             if (!selected.test(edit.file()) || edit.action() == Action.RESTART) continue;
-            List<DiffResponse.Key> keys = comparison.isFull()
-                    ? List.of()
-                    : comparison
-                            .describe(edit)
-                            .map(each -> ApiValues.orEmpty(each.keys()))
-                            .orElse(List.of());
+            Optional<HistoryPage.File> file = comparison.isFull() ? Optional.empty() : comparison.describe(edit);
+            List<DiffResponse.Key> keys = file.map(HistoryPage.File::keys).orElse(List.of());
+            unlisted += file.map(HistoryPage.File::moreKeys).orElse(0);
             keys.forEach(each -> names.add(each.key()));
             if (keys.isEmpty()) names.add(edit.file().file());
         }
-        return names.stream().distinct().toList();
+        return new Keys(List.copyOf(names), names.size() + unlisted);
     }
 
     /** Returns whether it adds, replaces or removes a secret, or whether that is not known. */

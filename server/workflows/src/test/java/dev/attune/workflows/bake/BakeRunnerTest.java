@@ -28,6 +28,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -315,6 +317,16 @@ final class BakeRunnerTest {
                 .extracting(each -> each.labels().get("writes"))
                 .containsExactly("" + slow, slow + "," + fatal);
         assertThat(leader.listProblems()).singleElement().asString().contains("5xx", "because several writes");
+    }
+
+    @Test
+    void writeOfManyKeys_namesThree_andCountsAll() {
+        String keys =
+                IntStream.range(0, 120).mapToObj(i -> "k" + (100 + i) + "=1\n").collect(Collectors.joining());
+        leader.files.publish(ADA, ORDERS, Bytes.utf8(keys + "status=500\nother=1\n"), WHY);
+        leader.pass(90);
+
+        assertThat(leader.listProblems()).singleElement().asString().contains("(status, k100, k101 and 118 more)");
     }
 
     @Test

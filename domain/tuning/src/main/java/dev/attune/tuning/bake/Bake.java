@@ -186,7 +186,7 @@ public final class Bake {
         boolean followsUndo = repairStep != NEVER && !hasWriteSinceRepair();
         Set<Long> suspects = new LinkedHashSet<>(finding == null ? List.of() : finding.suspects);
         writes.forEach((number, write) -> {
-            if (!write.repairs && write.step <= onset) suspects.add(number);
+            if (!write.repairs && write.step <= onset && onset < write.endStep) suspects.add(number);
         });
         if (suspects.isEmpty() && !followsUndo) return;
         finding = new Finding(found.harm(), List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);

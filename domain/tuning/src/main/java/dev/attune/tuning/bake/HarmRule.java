@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -26,6 +27,7 @@ final class HarmRule {
     private static final int ROUTE_REQUESTS_MIN = 10;
     private static final int LATEST_REQUESTS_MIN = 5;
     private static final int TIMED_REQUESTS_MIN = 3;
+    private static final int PLAIN_EVENTS_MIN = 3;
     private static final int SILENCED_REQUESTS_MIN = 50;
     private static final int ERROR_LINES_MIN = 10;
     private static final double SLOWER_FACTOR = 3;
@@ -136,7 +138,9 @@ final class HarmRule {
         if (threshold.halves && !halved) return Optional.empty();
         Harm harm =
                 new Harm(kind, name, List.of(), before, measureShare(kind, now), Math.round(now.all()), threshold.sure);
-        return Optional.of(new Found(harm, window.countStepsSinceOnset()));
+        Predicate<Period> isPlain = step -> kind.count(subject.apply(step)) >= PLAIN_EVENTS_MIN
+                && measureShare(kind, subject.apply(step)) >= worst + threshold.rise;
+        return Optional.of(new Found(harm, window.countStepsSinceOnset(isPlain)));
     }
 
     static double measureShare(Harm.Kind kind, Responses responses) {
@@ -174,7 +178,8 @@ final class HarmRule {
 
     private static Found toSilence(Window window, double expected) {
         return new Found(
-                new Harm(Harm.Kind.SILENT, "", List.of(), expected, 0, 0, false), window.countStepsSinceOnset());
+                new Harm(Harm.Kind.SILENT, "", List.of(), expected, 0, 0, false),
+                window.countStepsSinceOnset(any -> false));
     }
 
     private Optional<Found> findSlowness() {
@@ -192,7 +197,10 @@ final class HarmRule {
                             all.actual / all.count,
                             Math.round(all.count),
                             false);
-                    return new Found(harm, window.countStepsSinceOnset());
+                    return new Found(harm, window.countStepsSinceOnset(step -> {
+                        Durations own = measureDurations(List.of(step));
+                        return own.count >= PLAIN_EVENTS_MIN && own.isSlow();
+                    }));
                 });
     }
 
@@ -237,7 +245,7 @@ final class HarmRule {
             double count = window.steps().stream().mapToDouble(lines).sum();
             return new Found(
                     new Harm(Harm.Kind.NEW_ERROR, template, List.of(), 0, count, Math.round(count), false),
-                    window.countStepsSinceOnset());
+                    window.countStepsSinceOnset(step -> lines.applyAsDouble(step) > 0));
         });
     }
 }

@@ -8,9 +8,11 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,7 @@ public final class TrafficLog {
     private static final int BLOCKS = 5;
     private static final int OUTAGE_FAILURES_MIN = 5;
     private static final double OUTAGE_RISE = 0.5;
+    private static final int AFTERMATH_STEPS = 2;
     private static final int POINTS = 100;
     private static final int GAP_STEPS_MAX = 9;
     private static final int GAPS_AVERAGED = 200;
@@ -47,6 +50,7 @@ public final class TrafficLog {
     private final List<Block> blocks = new ArrayList<>();
     private final Deque<Point> points = new ArrayDeque<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
+    private final NavigableSet<Long> outageSteps = new TreeSet<>();
 
     private final SortedMap<String, Responses> routes = new TreeMap<>();
     private final SortedMap<String, Responses> instances = new TreeMap<>();
@@ -161,6 +165,8 @@ public final class TrafficLog {
                 (float) total.meanSeconds(),
                 errorLines));
         if (points.size() > POINTS) points.removeFirst();
+        if (isOutage(total)) outageSteps.add(step);
+        outageSteps.headSet(step - SINGLE_STEPS - AFTERMATH_STEPS).clear();
         if (total.all() > 0) lastRequestStep = step;
         else if (step - lastRequestStep >= MINUTE_STEPS - 1 + countStepsPerReport()) lastEmptyMinuteStep = step;
 
@@ -182,7 +188,7 @@ public final class TrafficLog {
     }
 
     private void addToBlock(long number, Period period) {
-        if (number <= ignoredUntilStep || isOutage(period)) return;
+        if (!isUsual(number)) return;
         boolean isFull =
                 blocks.isEmpty() || blocks.get(blocks.size() - 1).period.steps() == BLOCK_STEPS;
         Period before = isFull ? Period.NONE : blocks.remove(blocks.size() - 1).period;
@@ -190,9 +196,14 @@ public final class TrafficLog {
         if (blocks.size() > BLOCKS) blocks.remove(0);
     }
 
+    private boolean isUsual(long number) {
+        Long outage = outageSteps.floor(number);
+        // Requests that have waited for the end of an outage succeed just after it, with its duration.
+        return number > ignoredUntilStep && (outage == null || number - outage > AFTERMATH_STEPS);
+    }
+
     /** An outage in the reference would hide the next harm. A write during one is compared with its latest steps instead. */
-    private boolean isOutage(Period period) {
-        Responses now = period.total();
+    private boolean isOutage(Responses now) {
         if (now.failed() < OUTAGE_FAILURES_MIN || blocks.isEmpty()) return false;
         Responses usual = Period.total(blocks.stream().map(Block::period).toList(), Period::total);
         return now.failed() / now.all() >= usual.failed() / usual.all() + OUTAGE_RISE;
@@ -228,8 +239,8 @@ public final class TrafficLog {
     /** Returns how the application did before a recent step. */
     Reference readReference(long end) {
         List<Period> parts = new ArrayList<>(blocks.stream().map(Block::period).toList());
-        for (Period each : select(Math.max(step - SINGLE_STEPS, ignoredUntilStep + 1), end))
-            if (!isOutage(each)) parts.add(each);
+        for (long each = step - SINGLE_STEPS; each < end; each++)
+            if (isUsual(each)) parts.addAll(select(each, each + 1));
         int stepsPerReport = countStepsPerReport();
         return new Reference(
                 end,

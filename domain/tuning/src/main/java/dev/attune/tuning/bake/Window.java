@@ -48,8 +48,15 @@ record Window(List<List<Period>> parts) {
         return parts.stream().flatMap(List::stream).toList();
     }
 
-    /** Returns how many steps ago the first part ended. The harm had begun by then. */
-    int countStepsSinceOnset() {
-        return steps().size() - parts.get(0).size();
+    /**
+     * Returns how many steps ago the harm had begun at the latest: by the end of the first part, or in an earlier step from which on it is plain.
+     *
+     * @param isPlain whether one step alone shows the harm
+     */
+    int countStepsSinceOnset(Predicate<Period> isPlain) {
+        List<Period> first = parts.get(0);
+        int onset = first.size() - 1;
+        while (onset > 0 && isPlain.test(first.get(onset)) && isPlain.test(first.get(onset - 1))) onset--;
+        return steps().size() - 1 - onset;
     }
 }

@@ -59,6 +59,17 @@ final class BakeScenariosTest {
                         Harm.Kind.FAILS,
                         false,
                         180),
+                Arguments.of(
+                        Named.of(
+                                "slower soon after an outage in which requests waited",
+                                new RouteScenario("after waits", 1, x -> {
+                                    x.when(x.time > -300 && x.time < -220, () -> x.answer(ALL, 500, 1));
+                                    x.when(x.time >= -220 && x.time < -215, () -> x.slow(ALL, 300));
+                                    x.when(x.hasRelease, () -> x.slow(ALL, 5));
+                                })),
+                        Harm.Kind.SLOWS,
+                        false,
+                        140),
                 harmful("a route answers 404", Harm.Kind.REJECTS, false, 140, x -> x.answer(ITEM, 404, 1)),
                 harmful("five times as slow", Harm.Kind.SLOWS, false, 140, x -> x.slow(ALL, 5)),
                 harmful(

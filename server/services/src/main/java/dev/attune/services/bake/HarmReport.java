@@ -67,9 +67,6 @@ public record HarmReport(
             String undoCommand,
             boolean undoable,
             String undoneBy) {
-        public Suspect withUndoneBy(String name) {
-            return new Suspect(write, timeMillis, author, keys, moreKeys, undoCommand, undoable, name);
-        }
 
         private String describe() {
             String names = String.join(", ", keys) + (moreKeys > 0 ? " and " + moreKeys + " more" : "");

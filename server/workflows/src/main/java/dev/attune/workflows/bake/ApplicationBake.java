@@ -53,6 +53,7 @@ final class ApplicationBake {
     private final Map<Long, TracedWrite> writes = new LinkedHashMap<>();
     private final Map<Long, Long> untilMillis = new HashMap<>();
     private @Nullable HarmReport report;
+    private String remark = "";
     private boolean hasNewUndo;
 
     /** What the bake times of all applications share. */
@@ -83,6 +84,7 @@ final class ApplicationBake {
         var resumed = new ApplicationBake(
                 application, services, services.traffic.read(application, nowMillis, log -> Bake.resume(log, finding)));
         resumed.report = open;
+        resumed.remark = open.remark();
         suspects.forEach(each -> resumed.writes.put(each.revision(), each));
         return resumed;
     }
@@ -118,7 +120,7 @@ final class ApplicationBake {
         return services.traffic.read(application, nowMillis, reader);
     }
 
-    /** Evaluates the steps that have finished, and stores what has changed. */
+    /** Evaluates the steps that have finished. It may undo a write. */
     void check(StoreView view, long nowMillis) {
         if (bake.isDue(steps.at(nowMillis))) {
             Bake.Deaths deaths = readDeaths(view, nowMillis);
@@ -127,7 +129,14 @@ final class ApplicationBake {
                 return bake;
             });
         }
-        bake.finding().ifPresentOrElse(found -> publish(view, found, nowMillis), () -> endReport(nowMillis));
+        bake.finding()
+                .filter(found -> isNew(found) && !found.outlastsUndo())
+                .ifPresent(found -> remark = react(view, found, nowMillis));
+    }
+
+    /** Stores what has changed. */
+    void publish(StoreView view, long nowMillis) {
+        bake.finding().ifPresentOrElse(found -> storeFinding(view, found, nowMillis), () -> endReport(nowMillis));
         hasNewUndo = false;
 
         boolean reports = readTraffic(nowMillis, TrafficLog::isReporting);
@@ -161,52 +170,55 @@ final class ApplicationBake {
                 hasInstances);
     }
 
-    private void publish(StoreView view, Bake.Finding found, long nowMillis) {
-        HarmReport before = report;
-        boolean isNew = before == null || !before.harm().equals(found.harm());
-        boolean failedUndo = found.outlastsUndo() && (before == null || before.state() != State.NOT_RECOVERED);
-        if (before != null && !isNew && !failedUndo && !hasNewUndo) return;
+    /** Undoes the suspect if the environment wants that, and returns what a reader of the report should know. */
+    private String react(StoreView view, Bake.Finding found, long nowMillis) {
+        List<TracedWrite> suspects = listSuspects(found);
+        if (suspects.stream().allMatch(each -> each.findUndoer(view).isPresent())) return "";
+        Optional<String> deployment = findDeployment(suspects, nowMillis);
+        if (!RuleChecker.readSettings(view, application.environment())
+                .bakeOrDefault()
+                .undo()) return deployment.orElse("");
+        return AutomaticUndo.findObjection(view, found.harm(), suspects, deployment.isPresent())
+                .or(() -> services.undo.run(suspects.get(0), application.application() + " is worse since it"))
+                .map(each ->
+                        ("Nothing was undone automatically, because " + each + ". " + deployment.orElse("")).strip())
+                .orElse("");
+    }
 
-        List<TracedWrite> traced = found.suspects().stream()
+    private List<TracedWrite> listSuspects(Bake.Finding found) {
+        return found.suspects().stream()
                 .flatMap(each -> Stream.ofNullable(writes.get(each)))
                 .toList();
-        FileUsers users = new FileUsers(view, application.environment());
-        List<Suspect> suspects =
-                traced.stream().map(each -> describe(view, users, each)).toList();
-        String remark = before == null || hasNewUndo || failedUndo ? "" : before.remark();
-        if (isNew && !found.outlastsUndo() && !isUndone(suspects)) {
-            Optional<String> deployment = findDeployment(traced, nowMillis);
-            Optional<String> objection = Optional.empty();
-            if (RuleChecker.readSettings(view, application.environment())
-                    .bakeOrDefault()
-                    .undo()) {
-                objection = AutomaticUndo.findObjection(view, found.harm(), traced, deployment.isPresent())
-                        .or(() -> services.undo.run(traced.get(0), application.application() + " is worse since it"));
-                if (objection.isEmpty()) suspects = List.of(suspects.get(0).withUndoneBy(AutomaticUndo.AUTHOR));
-            }
-            remark = (objection
-                                    .map(each -> "Nothing was undone automatically, because " + each + ". ")
-                                    .orElse("")
-                            + deployment.orElse(""))
-                    .strip();
-        }
+    }
 
+    private boolean isNew(Bake.Finding found) {
+        return report == null || !report.harm().equals(found.harm());
+    }
+
+    private void storeFinding(StoreView view, Bake.Finding found, long nowMillis) {
+        HarmReport before = report;
+        boolean failedUndo = found.outlastsUndo() && (before == null || before.state() != State.NOT_RECOVERED);
+        if (!isNew(found) && !failedUndo && !hasNewUndo) return;
+
+        FileUsers users = new FileUsers(view, application.environment());
+        List<Suspect> suspects = listSuspects(found).stream()
+                .map(each -> describe(view, users, each))
+                .toList();
         State state = found.outlastsUndo() ? State.NOT_RECOVERED : isUndone(suspects) ? State.UNDONE : State.WORSE;
         boolean hasNewSuspects = before == null || before.suspects().size() < suspects.size();
         // Deaths have an event of their own, and so has the undo of a person.
         boolean announced = failedUndo
-                || (isNew
+                || (isNew(found)
                         && (state == State.UNDONE
                                 || (hasNewSuspects && found.harm().kind() != Harm.Kind.DIES)));
-        long foundMillis = before == null ? nowMillis : before.foundMillis();
         store(new HarmReport(
                 application.environment(),
                 application.application(),
                 state,
                 found.harm(),
-                foundMillis,
+                before == null ? nowMillis : before.foundMillis(),
                 suspects,
-                remark,
+                state == State.WORSE ? remark : "",
                 draw(nowMillis),
                 announced));
     }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Undoes a write after which an application is clearly worse, as a person would, and only if nothing speaks against it. Thread-safe; blocks. */
 final class AutomaticUndo {
     /** No user or token can have a name with a colon. */
-    static final String AUTHOR = "attune:bake-time";
+    private static final String AUTHOR = "attune:bake-time";
 
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticUndo.class);
     private static final Principal CALLER = new Principal(AUTHOR, Optional.of(Role.ADMIN), "");

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,24 +68,28 @@ public final class BakeRunner {
         if (since == Long.MAX_VALUE) return;
         if (since != leadingSinceMillis) takeOver(since);
 
-        Transactions reads = new Transactions(store);
-        reads.read(ReadLevel.STALE, view -> followWrites(view, clock.millis()));
-        RuntimeException failure = null;
+        new Transactions(store).read(ReadLevel.STALE, view -> followWrites(view, clock.millis()));
+        List<RuntimeException> failures = new ArrayList<>();
+        // All undos come first, because a shared file is the suspect of several reports.
+        forEachBake((each, view) -> each.check(view, clock.millis()), failures);
+        forEachBake((each, view) -> each.publish(view, clock.millis()), failures);
+        bakes.values().removeIf(ApplicationBake::isOver);
+        flush();
+        if (!failures.isEmpty()) throw failures.get(0);
+    }
+
+    /** Gives each application a new view. One that fails must not hide the harm to another. */
+    private void forEachBake(BiConsumer<ApplicationBake, StoreView> step, List<RuntimeException> failures) {
         for (ApplicationBake each : bakes.values()) {
             try {
-                // Each gets a new view, because it may have to see the undo of the one before.
-                reads.read(ReadLevel.STALE, view -> {
-                    each.check(view, clock.millis());
+                new Transactions(store).read(ReadLevel.STALE, view -> {
+                    step.accept(each, view);
                     return each;
                 });
             } catch (RuntimeException e) {
-                // One application must not hide the harm to another.
-                failure = e;
+                failures.add(e);
             }
         }
-        bakes.values().removeIf(ApplicationBake::isOver);
-        flush();
-        if (failure != null) throw failure;
     }
 
     private void takeOver(long sinceMillis) {

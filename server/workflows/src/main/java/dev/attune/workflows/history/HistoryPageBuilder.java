@@ -231,10 +231,11 @@ final class HistoryPageBuilder {
     }
 
     private List<BakeInfo> readBake(AuditedWrite write) {
+        boolean showsImporters = write.files().stream().anyMatch(each -> isOwn(each.file()));
         return view.range(BakeRecord.range(write.revision())).stream()
                 .map(BakeRecord::decode)
                 .filter(each -> permissions.allowsAll(Verb.READ, query.environment(), each.application()))
-                .filter(each -> !followsImports() || query.application().equals(each.application()))
+                .filter(each -> showsImporters || query.application().equals(each.application()))
                 .sorted(Comparator.comparing(each -> each.verdict().result() != BakeVerdict.Result.WORSE))
                 .limit(BAKE_RESULTS_MAX)
                 .map(each -> each.toInfo(nowMillis))

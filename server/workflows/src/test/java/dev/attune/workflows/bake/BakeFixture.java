@@ -207,8 +207,12 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
     }
 
     HistoryPage.Write readWrite(long revision) {
+        return readWrite("", revision);
+    }
+
+    HistoryPage.Write readWrite(String application, long revision) {
         return new HistoryService(store, services.pipeline().rolloutIndex(), index, clock)
-                .list(ADA, new HistoryQuery("prod", "", "", "", 0, revision + 1, 1))
+                .list(ADA, new HistoryQuery("prod", application, "", "", 0, revision + 1, 1))
                 .writes()
                 .get(0);
     }

@@ -6,6 +6,7 @@ import static dev.attune.workflows.bake.BakeFixture.ORDERS;
 import static dev.attune.workflows.bake.BakeFixture.WHY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.api.overview.BakeInfo;
 import dev.attune.api.overview.HarmList;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.instance.CrashReport;
@@ -20,6 +21,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.notify.event.Notification;
 import dev.attune.services.publish.WriteOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -254,13 +256,23 @@ final class BakeRunnerTest {
         leader.setBake(UNDO);
         leader.pass(600);
 
+        // The first application then has two suspects, so only the second can undo the write.
+        long own = leader.files
+                .set(BO, new Coordinate("prod", "billing", "default", "a.properties"), "other", "2", WHY)
+                .revision();
         long write = leader.files.set(ADA, shared, "status", "500", WHY).revision();
         leader.pass(90);
 
         assertThat(leader.readResults(write)).containsExactly("billing worse: " + FAILURES, "mail worse: " + FAILURES);
-        assertThat(leader.listProblems())
-                .hasSize(2)
-                .allMatch(each -> each.contains("The write was undone by attune:bake-time."));
+        assertThat(leader.readWrite("infra", write).bake()).hasSize(2);
+        assertThat(leader.readWrite("mail", write).bake())
+                .extracting(BakeInfo::application)
+                .containsExactly("mail");
+        assertThat(leader.events)
+                .extracting(Notification::message)
+                .satisfiesExactly(
+                        billing -> assertThat(billing).endsWith("run: attune rollback prod --write " + own),
+                        mail -> assertThat(mail).startsWith("The write was undone by attune:bake-time."));
     }
 
     @Test
@@ -327,6 +339,20 @@ final class BakeRunnerTest {
         leader.pass(90);
 
         assertThat(leader.listProblems()).singleElement().asString().contains("(status, k100, k101 and 118 more)");
+    }
+
+    @Test
+    void writesWhoseTimeWasOver_orThatFollowedTheHarm_areNoSuspects() {
+        leader.set(BO, "other", "2");
+        leader.pass(310);
+        long harmful = leader.set(ADA, "seconds", "1");
+        leader.pass(30);
+        leader.set(BO, "other", "3");
+        leader.pass(120);
+
+        assertThat(leader.events)
+                .extracting(each -> each.labels().get("writes"))
+                .containsExactly("" + harmful);
     }
 
     @Test

@@ -49,7 +49,17 @@ class ModulesTest {
                     Set.of("model", "api", "access", "http", "store", "consensus", "config", "rollout", "tuning")),
             entry(
                     "workflows",
-                    Set.of("model", "api", "access", "http", "store", "consensus", "config", "rollout", "services")),
+                    Set.of(
+                            "model",
+                            "api",
+                            "access",
+                            "http",
+                            "store",
+                            "consensus",
+                            "config",
+                            "rollout",
+                            "tuning",
+                            "services")),
             entry(
                     "autopilot",
                     Set.of(

@@ -186,7 +186,7 @@ public final class CompanyLoad {
                 application,
                 kind + " " + rollout.path("phase").asText(),
                 begun,
-                rollout.path("reason").asText() + " " + rollout.path("warnings"));
+                rollout.path("reason").asText() + " " + rollout.findValues("codedWarnings"));
         if (decided) return;
         System.out.println(rollout);
         api.call("POST", path + "/abort", "");

@@ -6,6 +6,7 @@ import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.signals.SimulatedCompany;
 import dev.attune.autopilot.tuning.engine.PoolPolicyTrial;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.Steps;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ class CompanySizeTest {
     private final RolloutTimes times = new RolloutTimes(Steps.DEFAULT);
     private final Map<String, List<Long>> secondsByResult = new TreeMap<>();
     private final LongSummaryStatistics evaluationMillis = new LongSummaryStatistics();
+    private final Map<SignalScope, Long> firstReleaseMillis = new TreeMap<>();
     private long rollouts;
 
     @Test
@@ -115,6 +117,9 @@ class CompanySizeTest {
     private BooleanSupplier release(SimulatedCompany company, SignalScope scope, boolean broken) {
         ReleaseTrial trial = new ReleaseTrial(company, times, scope, ++rollouts, broken);
         long begun = company.nowMillis();
+        // Releases follow each other without a pause, so a full store eventually has no history that is free of them.
+        boolean mayLackHistory = begun - firstReleaseMillis.computeIfAbsent(scope, none -> begun)
+                >= Steps.DEFAULT.times(SignalStore.TOTAL_STEPS_MIN);
         return () -> {
             long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             boolean isDecided = trial.isDecided();
@@ -123,7 +128,9 @@ class CompanySizeTest {
             if (!isDecided && !isOverdue(company, begun)) return false;
             boolean isRight = broken
                     ? trial.judgement() == Judgement.FAILED && trial.reason().startsWith("errors")
-                    : trial.judgement() == Judgement.PASSED && !trial.evidence().contains("codedWarnings");
+                    : trial.judgement() == Judgement.PASSED
+                            && (!trial.evidence().contains("codedWarnings")
+                                    || (mayLackHistory && trial.evidence().contains("known from before the rollout")));
             String result = (broken ? "broken " : "harmless ") + trial.judgement();
             record(isRight ? result : result + " (" + trial.reason() + ")", company, begun);
             if (!isRight) System.out.println(trial.evidence());

@@ -19,16 +19,22 @@ public final class ListLengths {
     /** A list and its lengths. */
     public record Change(String key, int before, int after) {}
 
-    /** Returns false if a content cannot have a list of three entries, without parsing it. */
-    public static boolean mayHaveList(Bytes content) {
-        int items = 0;
-        for (int i = 0; i < content.size(); i++)
-            if (content.at(i) == '['
-                    || (content.at(i) == '-'
-                            && i + 1 < content.size()
-                            && content.at(i + 1) <= ' '
-                            && ++items == EMPTIED_MIN)) return true;
-        return false;
+    /**
+     * Returns whether two contents are worth parsing: their marks of list entries differ in number, which most writes leave alone. It misses a
+     * write that adds to one list exactly what it takes from another.
+     */
+    public static boolean mayDiffer(Bytes before, Bytes after) {
+        return Math.abs(countMarks(before) - countMarks(after)) >= EMPTIED_MIN - 1;
+    }
+
+    private static int countMarks(Bytes content) {
+        int marks = 0;
+        for (int i = 0; i < content.size(); i++) {
+            int next = i + 1 < content.size() ? content.at(i + 1) : 0;
+            if (content.at(i) == '[' || content.at(i) == ',' || (content.at(i) == '-' && next >= 0 && next <= ' '))
+                marks++;
+        }
+        return marks;
     }
 
     /** Returns the lists of three or more that become empty, and those of twenty or more that double or halve. A removed list is neither. */

@@ -27,7 +27,8 @@ final class ListLengthsTest {
     @ParameterizedTest
     @CsvSource({"3,0", "20,40", "120,240", "20,10", "21,1"})
     void drasticChange_isFound_withBothLengths(int before, int after) {
-        assertThat(ListLengths.mayHaveList(Bytes.utf8(list(before)))).isTrue();
+        assertThat(ListLengths.mayDiffer(Bytes.utf8(list(before)), Bytes.utf8(list(after))))
+                .isTrue();
         assertThat(compare(list(before), list(after)))
                 .containsExactly(new ListLengths.Change("a.hosts", before, after));
     }
@@ -44,8 +45,8 @@ final class ListLengthsTest {
     }
 
     @Test
-    void contentWithoutAList_needsNoParse() {
-        assertThat(ListLengths.mayHaveList(Bytes.utf8("---\nmax-size: 1\nmin-size: -1\nread-only: true\n")))
+    void changedValue_needsNoParse() {
+        assertThat(ListLengths.mayDiffer(Bytes.utf8(list(30)), Bytes.utf8(list(30).replace("port: 1", "port: -1"))))
                 .isFalse();
     }
 }

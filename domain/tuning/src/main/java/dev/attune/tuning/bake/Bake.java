@@ -30,6 +30,7 @@ public final class Bake {
     // Earlier steps are no evidence: they came before the first write, a repair or a recovery.
     private long fromStep = NEVER;
     private long repairStep = NEVER;
+    private boolean repairHasHelped;
     private long checkedStep;
 
     /**
@@ -116,6 +117,7 @@ public final class Bake {
 
     private void noteRepair(long step) {
         repairStep = step;
+        repairHasHelped = false;
         fromStep = step + 1;
         if (finding != null) finding = new Finding(finding.harm, finding.suspects, finding.step, false);
     }
@@ -183,7 +185,9 @@ public final class Bake {
 
     private void report(HarmRule.Found found, long now) {
         long onset = now - 1 - found.stepsSinceOnset();
-        boolean followsUndo = repairStep != NEVER && !hasWriteSinceRepair();
+        // An application can recover while one of its many instances does not.
+        boolean isOld = !repairHasHelped || !found.harm().instances().isEmpty();
+        boolean followsUndo = repairStep != NEVER && isOld && !hasWriteSinceRepair();
         Set<Long> suspects = new LinkedHashSet<>(finding == null ? List.of() : finding.suspects);
         writes.forEach((number, write) -> {
             if (!write.repairs && write.step <= onset && onset < write.endStep) suspects.add(number);
@@ -207,7 +211,7 @@ public final class Bake {
             fromStep = Math.max(fromStep, now - TrafficLog.MINUTE_STEPS);
             // The next write that causes these errors must be noticed too.
             if (recovered) log.errors.forgetSince(reference.step());
-            writes.keySet().removeAll(open.suspects);
+            repairHasHelped = true;
             return;
         }
         if (isRepairOverdue(now) && !open.outlastsUndo) {

@@ -104,7 +104,10 @@ public record HarmReport(
                         (harm.instances().isEmpty() ? "It needs" : "These instances need")
                                 + " a restart, or there is another cause. "
                                 + adviseUndo().orElse("To see what has changed, run: attune history " + name);
-                    case RECOVERED -> suspects.isEmpty() ? "" : "It was worse since " + describeSuspects() + ".";
+                    case RECOVERED ->
+                        suspects.isEmpty()
+                                ? ""
+                                : "It was worse since " + describeSuspects() + ": " + harm.describe() + ".";
                 };
         boolean hasTemplate = harm.kind() == Harm.Kind.NEW_ERROR && state != State.RECOVERED;
         return ((hasTemplate ? "To read the error, run attune metrics templates  " + name + ". " : "") + remark + " "

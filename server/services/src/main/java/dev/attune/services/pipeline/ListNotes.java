@@ -3,6 +3,8 @@ package dev.attune.services.pipeline;
 import dev.attune.config.format.ListLengths;
 import dev.attune.config.record.Excerpts;
 import dev.attune.http.RequestWarnings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.services.files.FileSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +26,24 @@ final class ListNotes {
                     || file.current() == 0
                     || each.resolved().restored() != null
                     || !content.format().hasKeys()) continue;
-            if (!ListLengths.mayHaveList(file.readCurrentContent())) continue;
-            Map<String, String> before =
-                    file.parse(file.readRelease(file.current())).keys();
-            Map<String, String> after = content.parse().keys();
-            if (before == null || after == null) continue;
-            for (ListLengths.Change list : ListLengths.findDrastic(before, after))
+            if (!ListLengths.mayDiffer(file.readCurrentContent(), content.bytes())) continue;
+            for (ListLengths.Change list : compare(file, content))
                 notes.add("The list " + Excerpts.truncate(list.key(), KEY_LENGTH_MAX) + " of " + file.file()
                         + " goes from " + list.before() + " to " + list.after() + " entries.");
         }
         WriteChecks.summarize(notes).ifPresent(RequestWarnings::addNote);
+    }
+
+    private static List<ListLengths.Change> compare(FileSnapshot file, NextContent content) {
+        try {
+            Map<String, String> before =
+                    file.parse(file.readRelease(file.current())).keys();
+            Map<String, String> after = content.parse().keys();
+            return before == null || after == null ? List.of() : ListLengths.findDrastic(before, after);
+        } catch (AttuneException e) {
+            // The write may replace a release that is too large for this node to parse.
+            if (e.code() != ErrorCode.TOO_LARGE) throw e;
+            return List.of();
+        }
     }
 }

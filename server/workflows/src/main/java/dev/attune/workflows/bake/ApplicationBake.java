@@ -179,7 +179,7 @@ final class ApplicationBake {
                 .bakeOrDefault()
                 .undo()) return deployment.orElse("");
         return AutomaticUndo.findObjection(view, found.harm(), suspects, deployment.isPresent())
-                .or(() -> services.undo.run(suspects.get(0), application.application() + " is worse since it"))
+                .or(() -> services.undo.run(suspects.get(0), application.application() + " got worse after it"))
                 .map(each ->
                         ("Nothing was undone automatically, because " + each + ". " + deployment.orElse("")).strip())
                 .orElse("");

@@ -35,7 +35,7 @@ final class AutomaticUndo {
     static Optional<String> findObjection(StoreView view, Harm harm, List<TracedWrite> suspects, boolean deployed) {
         if (suspects.size() != 1) return Optional.of("several writes came before the harm");
         TracedWrite write = suspects.get(0);
-        if (!harm.sure()) return Optional.of("this signal is not sure enough");
+        if (!harm.sure()) return Optional.of("this kind of harm is only reported");
         if (deployed) return Optional.of("a deployment may be the cause");
         if (write.isUndo(view)) return Optional.of("the write is itself an undo");
         if (write.isEmergency()) return Optional.of("the write is an emergency release");

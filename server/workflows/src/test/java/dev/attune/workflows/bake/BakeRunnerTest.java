@@ -182,7 +182,7 @@ final class BakeRunnerTest {
 
     static Stream<Arguments> automaticUndo_staysWithinItsLimits() {
         return Stream.of(
-                objection("this signal is not sure enough", x -> x.set(ADA, "seconds", "1")),
+                objection("this kind of harm is only reported", x -> x.set(ADA, "seconds", "1")),
                 objection("a deployment may be the cause", x -> {
                     x.deployment = Optional.of("version 2 is deployed");
                     x.set(ADA, "status", "500");
@@ -353,6 +353,17 @@ final class BakeRunnerTest {
         assertThat(leader.events)
                 .extracting(each -> each.labels().get("writes"))
                 .containsExactly("" + harmful);
+    }
+
+    @Test
+    void outageAfterARecovery_isNotBlamedOnTheUndo() {
+        leader.setBake(UNDO);
+        leader.set(ADA, "status", "500");
+        leader.pass(200);
+        leader.databaseDown = true;
+        leader.pass(300);
+
+        assertThat(listEventStates()).containsExactly("undone", "recovered");
     }
 
     @Test

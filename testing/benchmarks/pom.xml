@@ -16,6 +16,7 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId></dependency>
     <!-- Started as processes of its own from this class path unless a distribution is named. -->
     <dependency><groupId>dev.attune</groupId><artifactId>attune-server</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

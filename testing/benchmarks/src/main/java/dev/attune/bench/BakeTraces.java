@@ -1,0 +1,175 @@
+package dev.attune.bench;
+
+import dev.attune.tuning.bake.Bake;
+import dev.attune.tuning.bake.BakeVerdict;
+import dev.attune.tuning.bake.Harm;
+import dev.attune.tuning.bake.TrafficLog;
+import dev.attune.tuning.traffic.Responses;
+import dev.attune.tuning.traffic.Traffic;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Counts the false alarms of the bake time on recorded traffic, in virtual time. No write affects the result of another. */
+@Command(
+        name = "BakeTraces",
+        mixinStandardHelpOptions = true,
+        footer = "%nA file has either requests or error lines, with tabs between the fields:%n"
+                + "  SECOND ROUTE STATUS DURATION_IN_SECONDS [COUNT]%n"
+                + "  SECOND ERROR_TEMPLATE%n"
+                + "Requests that match no route have the route '" + Traffic.UNMATCHED + "'.")
+public final class BakeTraces implements Callable<Integer> {
+    private static final int MINUTE_STEPS = 6;
+    private static final int REFERENCE_STEPS = 10 * MINUTE_STEPS;
+    private static final int HOUR_STEPS = 60 * MINUTE_STEPS;
+    private static final int REQUESTS_MIN = 20;
+    private static final long WRITE = 1;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(arity = "1..*", paramLabel = "FILE")
+    private List<Path> files = List.of();
+
+    @Option(names = "--every", description = "The minutes between writes. Default: ${DEFAULT-VALUE}")
+    private int everyMinutes = 1;
+
+    /** Prints a table. */
+    public static void main(String[] arguments) {
+        System.exit(new CommandLine(new BakeTraces()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() {
+        if (everyMinutes < 1) throw new ParameterException(spec.commandLine(), "--every must be at least 1");
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("| trace | writes | reported | sure | not judged | reports by kind | all 5xx: found |");
+        out.println("|---|---:|---:|---:|---:|---|---:|");
+        for (Path file : files) out.println("| " + file.getFileName() + " | " + measure(read(file)) + " |");
+        return 0;
+    }
+
+    private RecordedTrace read(Path file) {
+        try {
+            return RecordedTrace.read(file);
+        } catch (IOException e) {
+            throw new ParameterException(spec.commandLine(), "cannot read " + file + ": " + e, e);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private String measure(RecordedTrace trace) {
+        // A finding takes its period out of later references, so these come from a log that is never checked.
+        TrafficLog references = new TrafficLog(trace.firstStep());
+        TrafficLog checked = new TrafficLog(trace.firstStep());
+        List<Trial> running = new ArrayList<>();
+        Tally harmless = new Tally();
+        Tally failing = new Tally();
+        for (long step = trace.firstStep(); step <= trace.lastStep(); step++) {
+            if (hasWrite(trace, step)) {
+                running.add(new Trial(references));
+                if (trace.hasRequests()) failing.add(failAllRequests(trace, references));
+            }
+            trace.feed(references, UnaryOperator.identity());
+            trace.feed(checked, UnaryOperator.identity());
+            for (Iterator<Trial> trials = running.iterator(); trials.hasNext(); ) {
+                Trial each = trials.next();
+                if (!each.check(checked)) continue;
+                harmless.add(each);
+                trials.remove();
+            }
+        }
+        return harmless.describe() + " | " + failing.toShare(failing.reported);
+    }
+
+    /** Returns whether a step begins a minute that follows 20 requests in ten minutes, or an hour of an error log. */
+    private boolean hasWrite(RecordedTrace trace, long step) {
+        if (step % ((long) MINUTE_STEPS * everyMinutes) != 0 || step + REFERENCE_STEPS > trace.lastStep()) return false;
+        return trace.hasRequests()
+                ? step - REFERENCE_STEPS > trace.firstStep()
+                        && trace.countRequests(step - REFERENCE_STEPS, step) >= REQUESTS_MIN
+                : step - HOUR_STEPS >= trace.firstStep();
+    }
+
+    private static Trial failAllRequests(RecordedTrace trace, TrafficLog references) {
+        Trial trial = new Trial(references);
+        TrafficLog log = new TrafficLog(references.step());
+        do trace.feed(log, each -> Responses.of("500", each.all(), 0));
+        while (!trial.check(log));
+        return trial;
+    }
+
+    /** One write, with a bake time of its own. */
+    private static final class Trial {
+        private final Bake bake;
+        private final long endStep;
+        private Optional<Harm> harm = Optional.empty();
+
+        Trial(TrafficLog references) {
+            long step = references.step();
+            bake = new Bake(references, step);
+            bake.takeEffect(references, WRITE, step, Bake.DEFAULT_STEPS, false);
+            endStep = step + Bake.DEFAULT_STEPS + 1;
+        }
+
+        /** Evaluates the step that has finished, and returns whether the result is final. */
+        boolean check(TrafficLog log) {
+            bake.check(log, Bake.Deaths.NONE);
+            harm = bake.finding().map(Bake.Finding::harm).or(() -> harm);
+            // Other harm may still become sure. Recovery from a new error would make it new again for the other trials.
+            return log.step() >= endStep
+                    || harm.filter(each -> each.sure() || each.kind() == Harm.Kind.NEW_ERROR)
+                            .isPresent();
+        }
+    }
+
+    /** The results of finished trials. */
+    private static final class Tally {
+        private final Map<Harm.Kind, Integer> kinds = new EnumMap<>(Harm.Kind.class);
+        private int writes;
+        private int reported;
+        private int sure;
+        private int notJudged;
+
+        void add(Trial trial) {
+            writes++;
+            trial.harm.ifPresent(harm -> {
+                reported++;
+                if (harm.sure()) sure++;
+                kinds.merge(harm.kind(), 1, Integer::sum);
+            });
+            if (trial.bake.takeVerdicts().values().stream()
+                    .anyMatch(each -> each.result() == BakeVerdict.Result.NOT_JUDGED)) notJudged++;
+        }
+
+        String describe() {
+            String byKind = kinds.entrySet().stream()
+                    .map(each -> each.getKey().name().toLowerCase(Locale.ROOT) + " " + each.getValue())
+                    .collect(Collectors.joining(", "));
+            return String.join(
+                    " | ", Integer.toString(writes), toShare(reported), toShare(sure), toShare(notJudged), byKind);
+        }
+
+        String toShare(int count) {
+            return writes == 0 ? "" : String.format(Locale.ROOT, "%.2f%%", 100.0 * count / writes);
+        }
+    }
+}

@@ -93,8 +93,9 @@ class ComparisonGroupsTest {
         Rollout rollout = new Rollout(inStage(1), 1, new TreeMap<>(targets));
         long now = 1_700_000_000_000L;
 
-        assertThat(watch.check(rollout, now).orElseThrow().verdict().reason())
-                .contains("inconclusive", "more than 10 seconds");
+        var verdict = watch.check(rollout, now).orElseThrow().verdict();
+        assertThat(verdict.judgement()).isEqualTo(VerdictRecord.Judgement.UNDECIDED);
+        assertThat(verdict.reason()).contains("could not be evaluated", "more than 10 seconds");
         long spent = nanos.get();
         assertThat(watch.check(rollout, now + 50_000)).isPresent();
         assertThat(nanos).hasValue(spent);

@@ -19,17 +19,20 @@ public final class ListLengths {
     /** A list and its lengths. */
     public record Change(String key, int before, int after) {}
 
-    /**
-     * Returns whether two contents are worth parsing: their marks of list entries differ in number, which most writes leave alone. It misses a
-     * write that adds to one list exactly what it takes from another.
-     */
+    /** Returns whether two contents are worth parsing: the part in which they differ has several marks of list entries. That of most writes has none. */
     public static boolean mayDiffer(Bytes before, Bytes after) {
-        return Math.abs(countMarks(before) - countMarks(after)) >= EMPTIED_MIN - 1;
+        int shorter = Math.min(before.size(), after.size());
+        int prefix = 0;
+        while (prefix < shorter && before.at(prefix) == after.at(prefix)) prefix++;
+        int suffix = 0;
+        while (prefix + suffix < shorter
+                && before.at(before.size() - 1 - suffix) == after.at(after.size() - 1 - suffix)) suffix++;
+        return Math.max(countMarks(before, prefix, suffix), countMarks(after, prefix, suffix)) >= EMPTIED_MIN - 1;
     }
 
-    private static int countMarks(Bytes content) {
+    private static int countMarks(Bytes content, int prefix, int suffix) {
         int marks = 0;
-        for (int i = 0; i < content.size(); i++) {
+        for (int i = prefix; i < content.size() - suffix; i++) {
             int next = i + 1 < content.size() ? content.at(i + 1) : 0;
             if (content.at(i) == '[' || content.at(i) == ',' || (content.at(i) == '-' && next >= 0 && next <= ' '))
                 marks++;

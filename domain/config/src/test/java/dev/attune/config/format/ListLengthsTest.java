@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ListLengthsTest {
     private static String list(int length) {
@@ -44,9 +45,17 @@ final class ListLengthsTest {
         assertThat(compare(list(30), list(30).replace("hosts", "servers"))).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"---\n", "title: a, b\n", "ports: [1, 2]\n"})
+    void otherEditInTheSameWrite_hidesNothing(String added) {
+        assertThat(ListLengths.mayDiffer(Bytes.utf8("a:\n  - x\n  - y\n  - z\n"), Bytes.utf8(added + "a: []\n")))
+                .isTrue();
+    }
+
     @Test
     void changedValue_needsNoParse() {
-        assertThat(ListLengths.mayDiffer(Bytes.utf8(list(30)), Bytes.utf8(list(30).replace("port: 1", "port: -1"))))
+        assertThat(ListLengths.mayDiffer(
+                        Bytes.utf8(list(30)), Bytes.utf8(list(30).replaceFirst("port: 1", "port: -1"))))
                 .isFalse();
     }
 }

@@ -168,7 +168,8 @@ final class BakeScenariosTest {
         var fails = new RouteScenario("fails", 1, x -> x.when(x.hasRelease, () -> x.answer(ALL, 500, 1)));
         var hangs = new RouteScenario("hangs", 1, x -> x.when(x.hasRelease, () -> x.hang(ALL)));
         var hangsLater = new RouteScenario("hangs later", 1, x -> x.when(x.time > 60, () -> x.hang(ALL)));
-        var quiet = new RouteScenario("quiet", 1, x -> x.multiplyLoad(0.000_2));
+        // The shop reports nothing before its first request.
+        var quiet = new RouteScenario("quiet", 1, x -> x.multiplyLoad(x.time < -590 ? 0.1 : 0.000_2));
 
         assertNotJudged(run(fails, 60), "too little history");
         assertNotJudged(

@@ -6,6 +6,7 @@ module attune.model {
     exports dev.attune.model.config;
     exports dev.attune.model.diff;
     exports dev.attune.model.kv;
+    exports dev.attune.model.os;
     exports dev.attune.model.rollout;
     exports dev.attune.model.session;
     exports dev.attune.model.signal;

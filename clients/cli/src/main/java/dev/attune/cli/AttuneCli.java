@@ -4,6 +4,7 @@ import dev.attune.cli.command.CommandTree;
 import dev.attune.cli.command.instances.ExecCommand;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.ArgumentErrors;
+import dev.attune.cli.command.support.CodePageCheck;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.GlobalOptions;
 import dev.attune.cli.command.support.HelpLayout;
@@ -45,8 +46,13 @@ public final class AttuneCli {
 
     /** Runs one command and exits with its {@link ExitCode}. */
     public static void main(String[] arguments) {
+        runAndExit(arguments, Terminal.system());
+    }
+
+    static void runAndExit(String[] arguments, Terminal terminal) {
+        Path here = Path.of("").toAbsolutePath();
         int exit =
-                run(arguments, Terminal.system(), System.getenv(), Path.of("").toAbsolutePath());
+                run(arguments, terminal, UserHome.addTo(System.getenv(), System.getProperty("user.home"), here), here);
         stopHttpClients();
         System.exit(exit);
     }
@@ -62,6 +68,7 @@ public final class AttuneCli {
     public static int run(
             String[] arguments, Terminal terminal, Map<String, String> environment, Path workingDirectory) {
         for (int i = 0; i < arguments.length; i++) {
+            CodePageCheck.warn(terminal, "argument " + (i + 1), arguments[i]);
             // Java substitutes U+FFFD for bytes that it cannot decode. Releasing that would lose the original text.
             if (arguments[i].indexOf('\uFFFD') < 0) continue;
             terminal.say("attune: argument " + (i + 1) + " has characters that cannot be read in this locale.\n"

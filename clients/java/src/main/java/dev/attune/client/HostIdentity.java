@@ -2,6 +2,7 @@ package dev.attune.client;
 
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
+import dev.attune.model.os.LocalHostName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -37,9 +38,7 @@ public final class HostIdentity {
         try {
             // Reading the file avoids a DNS query.
             Path kernel = Path.of("/proc/sys/kernel/hostname");
-            name = Files.isReadable(kernel)
-                    ? Files.readAllLines(kernel).get(0)
-                    : InetAddress.getLocalHost().getHostName();
+            name = Files.isReadable(kernel) ? Files.readAllLines(kernel).get(0) : LocalHostName.read();
         } catch (IOException e) {
             name = "localhost";
         }

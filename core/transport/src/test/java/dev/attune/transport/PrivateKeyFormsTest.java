@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Private keys as OpenSSL and cert-manager write them. */
-@Needs("openssl")
+// LibreSSL, which macOS has, and OpenSSL 1 lack this option.
+@Needs("openssl genrsa -traditional 1024")
 @Tag("full")
 final class PrivateKeyFormsTest {
     @TempDir

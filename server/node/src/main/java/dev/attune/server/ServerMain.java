@@ -4,6 +4,7 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.http.OutboundProxySelector;
 import dev.attune.model.AttuneException;
 import dev.attune.model.net.ProxySetting;
+import dev.attune.model.os.OperatingSystem;
 import dev.attune.server.backup.BackupOptions;
 import dev.attune.server.datadir.FailureMessages;
 import dev.attune.server.login.KubernetesApi;
@@ -211,6 +212,8 @@ public final class ServerMain implements Callable<Integer> {
             throws InterruptedException, IOException {
         String api = settings.scheme() + "://" + settings.listenHost() + ":" + node.apiPort();
         out.println("attune " + AttuneNode.VERSION + "  node " + settings.id() + "  data " + settings.dataDirectory());
+        if (OperatingSystem.current() != OperatingSystem.LINUX)
+            out.println("  note   for development only; run production nodes on Linux");
         out.println("  API    " + api);
         // Set by the image.
         if (System.getenv("container") != null && settings.listenHost().equals("127.0.0.1"))
@@ -255,8 +258,11 @@ public final class ServerMain implements Callable<Integer> {
             out.println("         create a permanent one: attune token create YOUR_NAME --role admin --to FILE");
             out.println("ready. Next:");
             String endpoint = node.apiPort() == 7420 ? "" : " --endpoints " + api;
-            out.println("  echo 'greeting=hello' | attune put prod/orders/application.properties --token-file " + token
-                    + endpoint);
+            String put = "attune put prod/orders/application.properties";
+            String example = OperatingSystem.isWindows()
+                    ? put + " --text greeting=hello --token-file \"" + token + "\""
+                    : "echo 'greeting=hello' | " + put + " --token-file " + token;
+            out.println("  " + example + endpoint);
         } else {
             out.println("ready. " + settings.describeTokenLocation(node::isAdministratorToken));
         }

@@ -1,8 +1,10 @@
 package dev.attune.testkit;
 
+import dev.attune.model.os.OperatingSystem;
 import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +41,7 @@ final class ServerClassLoader extends URLClassLoader {
     private static ServerRuntime loadRuntime() {
         try {
             boolean hasServer = APPLICATION.getResource("dev/attune/server/node/AttuneNode.class") != null;
-            ClassLoader loader = hasServer ? APPLICATION : new ServerClassLoader(extractJars());
+            ClassLoader loader = hasServer ? APPLICATION : unpack();
             return loader.loadClass(BRIDGE + "EmbeddedRuntime")
                     .asSubclass(ServerRuntime.class)
                     .getConstructor()
@@ -47,6 +49,22 @@ final class ServerClassLoader extends URLClassLoader {
 
         } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException("the testkit could not load its server", e);
+        }
+    }
+
+    private static ServerClassLoader unpack() throws IOException {
+        ServerClassLoader loader = new ServerClassLoader(extractJars());
+        // Windows cannot delete an open jar. The JVM deletes the files after all shutdown hooks have ended.
+        if (OperatingSystem.isWindows())
+            Runtime.getRuntime().addShutdownHook(new Thread(loader::closeJars, "attune-testkit-cleanup"));
+        return loader;
+    }
+
+    private void closeJars() {
+        try {
+            close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.attune.cli.api;
 
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.model.text.OptionFile;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
@@ -92,8 +93,7 @@ public final class ContextStore {
     }
 
     private void replace(Path file, String text) throws IOException {
-        // Only its owner can read a temporary file.
-        Path part = Files.createTempFile(Files.createDirectories(folder), ".", ".part");
+        Path part = PrivatePaths.createTempFile(Files.createDirectories(folder), ".", ".part");
         Files.move(Files.writeString(part, text), file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

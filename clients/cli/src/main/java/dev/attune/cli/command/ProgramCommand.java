@@ -1,5 +1,6 @@
 package dev.attune.cli.command;
 
+import dev.attune.cli.command.support.UnixRequirement;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,12 @@ abstract class ProgramCommand implements Callable<Integer> {
     static final class Demo extends ProgramCommand {
         Demo() {
             super("dev.attune.examples.demo.Demo");
+        }
+
+        @Override
+        public Integer call() throws Exception {
+            UnixRequirement.check("demo");
+            return super.call();
         }
     }
 

@@ -8,6 +8,8 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.ProfileFiles;
+import dev.attune.model.os.DirectorySync;
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
@@ -20,7 +22,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -273,10 +274,8 @@ final class SnapshotStore {
     private void write(String label, Path target, byte[] body) throws IOException {
         signedWith = toKey(secret.get());
         makeDirectory();
-        Path temporary = Files.createTempFile(directory, name + ".", ".tmp");
+        Path temporary = PrivatePaths.createTempFile(directory, name + ".", ".tmp");
         try {
-            if (temporary.getFileSystem().supportedFileAttributeViews().contains("posix"))
-                Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
             try (FileChannel out = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 for (byte[] part : List.of(MAGIC, signature(label, body), body)) {
                     ByteBuffer buffer = ByteBuffer.wrap(part);
@@ -294,18 +293,14 @@ final class SnapshotStore {
     /** Throws if the directory cannot be created or written. */
     void requireWritable() throws IOException {
         makeDirectory();
-        Files.delete(Files.createTempFile(directory, name + ".", ".tmp"));
+        Files.delete(PrivatePaths.createTempFile(directory, name + ".", ".tmp"));
     }
 
     private void makeDirectory() throws IOException {
         if (Files.isDirectory(directory)) return;
         Path parent = directory.toAbsolutePath().getParent();
         if (parent != null) Files.createDirectories(parent);
-        boolean posix = directory.getFileSystem().supportedFileAttributeViews().contains("posix");
-        if (posix)
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        else Files.createDirectories(directory);
+        PrivatePaths.createDirectories(directory);
     }
 
     private byte[] signature(String label, byte[] body) {
@@ -321,8 +316,8 @@ final class SnapshotStore {
     }
 
     private void syncDirectory() {
-        try (FileChannel open = FileChannel.open(directory, StandardOpenOption.READ)) {
-            open.force(true);
+        try {
+            DirectorySync.fsync(directory);
         } catch (IOException e) {
             // Some systems cannot fsync a directory. The file itself is already on disk.
             LOG.log(System.Logger.Level.DEBUG, "directory not synced", e);

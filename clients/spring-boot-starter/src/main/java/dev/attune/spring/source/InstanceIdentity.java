@@ -2,8 +2,7 @@ package dev.attune.spring.source;
 
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.ProfileFiles;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import dev.attune.model.os.LocalHostName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,14 +75,7 @@ final class InstanceIdentity {
     }
 
     static String defaultId() {
-        String host;
-        try {
-            host = InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            // The host cannot resolve its own name, but the process still needs an id.
-            host = "localhost";
-        }
-        return host.replaceAll("[^A-Za-z0-9-]", "-") + "-"
+        return LocalHostName.read().replaceAll("[^A-Za-z0-9-]", "-") + "-"
                 + ProcessHandle.current().pid();
     }
 }

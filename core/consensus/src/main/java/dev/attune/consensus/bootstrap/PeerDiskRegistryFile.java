@@ -1,5 +1,6 @@
 package dev.attune.consensus.bootstrap;
 
+import dev.attune.model.os.DirectorySync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,8 +49,6 @@ public final class PeerDiskRegistryFile {
 
     /** Fsyncs the directory. */
     void sync() throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DirectorySync.fsync(directory);
     }
 }

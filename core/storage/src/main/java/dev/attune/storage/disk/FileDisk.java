@@ -1,5 +1,6 @@
 package dev.attune.storage.disk;
 
+import dev.attune.model.os.DirectorySync;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -97,9 +98,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DirectorySync.fsync(directory);
     }
 
     /**

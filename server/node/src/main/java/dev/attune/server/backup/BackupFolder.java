@@ -1,5 +1,6 @@
 package dev.attune.server.backup;
 
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.services.cluster.ClusterService;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.storage.disk.FileDisk;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -74,7 +74,7 @@ final class BackupFolder {
 
     private void write(Path part, ClusterService.Backup backup) throws IOException {
         Files.deleteIfExists(part);
-        Files.createFile(part, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        PrivatePaths.createFile(part);
         try (FileChannel file = FileChannel.open(part, StandardOpenOption.WRITE)) {
             // The data directory may be on the same disk.
             OutputStream out = new BufferedOutputStream(DiskRoom.at(directory).sparing(Channels.newOutputStream(file)));

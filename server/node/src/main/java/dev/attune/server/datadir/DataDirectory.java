@@ -1,6 +1,7 @@
 package dev.attune.server.datadir;
 
 import dev.attune.consensus.BufferSizes;
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.cluster.Member;
@@ -13,9 +14,7 @@ import dev.attune.store.Store;
 import dev.attune.store.StoreOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,9 +38,7 @@ public final class DataDirectory {
     /** Opens or creates the directory. Refuses one that belongs to another member, engine or kind of member. */
     public static DataDirectory open(NodeOptions options) throws IOException {
         Path directory = options.dataDirectory();
-        if (!Files.isDirectory(directory))
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PrivatePaths.createDirectories(directory);
         NodeIdentity identity;
         if (NodeIdentity.exists(directory)) {
             identity = NodeIdentity.read(directory);

@@ -1,5 +1,6 @@
 package dev.attune.server.node;
 
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.datadir.FailureMessages;
 import dev.attune.server.datadir.FileTree;
@@ -40,7 +41,7 @@ public final class OfflineBackup {
         DataDirectory original = DataDirectory.existing(directory);
         if (original.identity().witness())
             throw new IOException(directory + " belongs to a witness, which stores no data");
-        Path work = Files.createTempDirectory(
+        Path work = PrivatePaths.createTempDirectory(
                 Objects.requireNonNull(target.toAbsolutePath().getParent()), ".attune-backup");
         try {
             Engine engine = original.identity().engine();

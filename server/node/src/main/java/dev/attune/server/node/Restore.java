@@ -11,6 +11,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.datadir.FileTree;
 import dev.attune.server.datadir.NodeIdentity;
@@ -36,7 +37,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -99,14 +99,11 @@ public final class Restore {
         requireEmpty(directory);
         SnapshotHeader header = verified(backup);
         if (options.isWitness()) {
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            PrivatePaths.createDirectories(directory);
             return witness(options, header);
         }
         boolean made = !Files.isDirectory(directory);
-        if (made)
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        PrivatePaths.createDirectories(directory);
         boolean done = false;
         try {
             Restored restored = write(options, backup, header, hold);

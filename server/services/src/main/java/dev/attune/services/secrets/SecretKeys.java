@@ -4,17 +4,16 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Digests;
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.model.text.TextFile;
 import dev.attune.model.text.UnreadableTextException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
@@ -96,11 +95,7 @@ public final class SecretKeys {
     }
 
     private static void requirePrivate(Path file) throws IOException {
-        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) return;
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-        if (permissions.contains(PosixFilePermission.OTHERS_READ)
-                || permissions.contains(PosixFilePermission.OTHERS_WRITE))
-            throw new IOException(file + ": others may read it (expected: chmod 600)");
+        if (PrivatePaths.isOpenToAll(file)) throw new IOException(file + ": others may read it (expected: chmod 600)");
     }
 
     private static byte[] decode(String text) {

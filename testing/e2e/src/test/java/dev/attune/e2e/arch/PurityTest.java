@@ -1,5 +1,7 @@
 package dev.attune.e2e.arch;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
@@ -36,24 +38,23 @@ import java.util.UUID;
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
 @ArchTag("static")
 class PurityTest {
-    private static final String[] PURE = {
-        "dev.attune.model..",
-        "dev.attune.store..",
-        "dev.attune.access..",
-        "dev.attune.api..",
-        "dev.attune.config..",
-        "dev.attune.rollout..",
-        "dev.attune.client.rollout..",
-        "dev.attune.tuning..",
-        "dev.attune.consensus.paxos.core..",
-        "dev.attune.consensus.paxos.message..",
-        "dev.attune.consensus.paxos.quorum.."
-    };
+    private static final DescribedPredicate<JavaClass> PURE = resideInAnyPackage(
+                    "dev.attune.model..",
+                    "dev.attune.store..",
+                    "dev.attune.access..",
+                    "dev.attune.api..",
+                    "dev.attune.config..",
+                    "dev.attune.rollout..",
+                    "dev.attune.client.rollout..",
+                    "dev.attune.tuning..",
+                    "dev.attune.consensus.paxos.core..",
+                    "dev.attune.consensus.paxos.message..",
+                    "dev.attune.consensus.paxos.quorum..")
+            .and(resideOutsideOfPackage("dev.attune.model.os"));
 
     @ArchTest
     static final ArchRule pure_code_owns_no_threads_sockets_files_or_logs = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE)
             .and()
             .doNotHaveSimpleName("InMemoryRevisionStore")
             .should()
@@ -73,8 +74,7 @@ class PurityTest {
 
     @ArchTest
     static final ArchRule pure_code_reads_no_clock = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE)
             .should()
             .callMethod(System.class, "nanoTime")
             .orShould()
@@ -89,8 +89,7 @@ class PurityTest {
 
     @ArchTest
     static final ArchRule pure_code_draws_no_hidden_randomness = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE)
             .should()
             .callMethod(UUID.class, "randomUUID")
             .orShould()
@@ -104,20 +103,15 @@ class PurityTest {
             .callMethod(System.class, "identityHashCode", Object.class);
 
     @ArchTest
-    static final ArchRule pure_code_has_no_thread_locals = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
-            .should()
-            .dependOnClassesThat()
-            .areAssignableTo(ThreadLocal.class);
+    static final ArchRule pure_code_has_no_thread_locals =
+            noClasses().that(PURE).should().dependOnClassesThat().areAssignableTo(ThreadLocal.class);
 
     @ArchTest
     static final ArchRule pure_code_has_no_modifiable_static_collections = noFields()
             .that()
             .areStatic()
             .and()
-            .areDeclaredInClassesThat()
-            .resideInAnyPackage(PURE)
+            .areDeclaredInClassesThat(PURE)
             .should(be(DescribedPredicate.describe("modifiable collections", PurityTest::isModifiableCollection)));
 
     @ArchTest
@@ -162,8 +156,7 @@ class PurityTest {
 
     @ArchTest
     static final ArchRule pure_code_iterates_in_a_defined_order = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE)
             .should()
             .callMethod(Set.class, "copyOf", Collection.class)
             .orShould()
@@ -171,8 +164,7 @@ class PurityTest {
 
     @ArchTest
     static final ArchRule pure_code_keeps_hash_tables_only_to_look_up = noClasses()
-            .that()
-            .resideInAnyPackage(PURE)
+            .that(PURE)
             .and()
             .haveNameNotMatching(".*\\.(" + LOOK_UP_ONLY + ")")
             .should()

@@ -13,6 +13,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.attune.model.os.LocalHostName;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 
@@ -68,6 +69,9 @@ class StyleTest {
     static final ArchRule only_the_cli_and_the_harness_start_processes = noClasses()
             .that()
             .resideOutsideOfPackages("dev.attune.cli..", "dev.attune.harness..")
+            // It runs one fixed command without arguments, and only on macOS.
+            .and()
+            .doNotBelongToAnyOf(LocalHostName.class)
             .should()
             .dependOnClassesThat()
             .areAssignableTo(ProcessBuilder.class);

@@ -18,6 +18,7 @@ import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.os.PrivatePaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,8 +124,7 @@ public final class LoginCommands {
 
         private void save(String token) throws IOException {
             Path file = file(context);
-            // Only its owner can read a temporary file.
-            Path part = Files.createTempFile(
+            Path part = PrivatePaths.createTempFile(
                     Files.createDirectories(Objects.requireNonNull(file.getParent())), "login", ".part");
             Files.move(Files.writeString(part, token + "\n"), file, StandardCopyOption.ATOMIC_MOVE);
         }

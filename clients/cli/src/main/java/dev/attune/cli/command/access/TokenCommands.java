@@ -17,11 +17,11 @@ import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
+import dev.attune.model.os.PrivatePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -106,8 +106,7 @@ public final class TokenCommands {
             Path target = file == null ? null : context.workingDirectory().resolve(file);
             if (target != null) {
                 // Create the file first, so that no token is issued if the file cannot be written.
-                Files.createFile(
-                        target, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                PrivatePaths.createFile(target);
             }
             ApiResponse<CreatedToken> answer;
             try {

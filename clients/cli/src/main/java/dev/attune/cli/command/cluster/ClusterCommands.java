@@ -21,6 +21,7 @@ import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.os.PrivatePaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,7 +29,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -280,11 +280,7 @@ public final class ClusterCommands {
             if (folder == null) throw new IllegalArgumentException("file: " + file + " (expected: a file name)");
             // A backup contains all values, so only its owner may read it. It is renamed when complete, so that no
             // partial backup is left.
-            Path part = Files.createTempFile(
-                    folder,
-                    ".attune-snapshot",
-                    ".part",
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Path part = PrivatePaths.createTempFile(folder, ".attune-snapshot", ".part");
             long bytes;
             long revision = 0;
             try {

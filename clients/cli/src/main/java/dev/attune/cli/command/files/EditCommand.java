@@ -19,12 +19,14 @@ import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.process.Editor;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
+import dev.attune.model.os.PrivatePaths;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,8 +42,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         description = {
             "Edit a file in your editor and release it.",
-            "The environment variable VISUAL or EDITOR selects the editor (default: vi). If the environment requires approvals, a change"
-                    + " request is submitted. If the server rejects the edit, your version is saved in a local file."
+            "The environment variable VISUAL or EDITOR selects the editor (default: vi, or Notepad on Windows). If the environment requires"
+                    + " approvals, a change request is submitted. If the server rejects the edit, your version is saved in a local file."
         })
 public final class EditCommand extends BaseCommand {
     @Mixin
@@ -60,8 +62,8 @@ public final class EditCommand extends BaseCommand {
     public Integer call() throws IOException, InterruptedException {
         Coordinate file = argument.file();
         FileApi.Content original = new FileApi(context.client()).content(file, null);
-        // Only the owner can enter this directory. The edit may contain new secrets.
-        Path directory = Files.createTempDirectory(
+        // The edit may contain new secrets.
+        Path directory = PrivatePaths.createTempDirectory(
                         Path.of(context.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"))),
                         "attune-edit-")
                 .toAbsolutePath();
@@ -104,17 +106,7 @@ public final class EditCommand extends BaseCommand {
     }
 
     private void runEditor(Path local) throws IOException, InterruptedException {
-        String editor = Stream.of("VISUAL", "EDITOR")
-                .map(name -> context.environment().getOrDefault(name, ""))
-                .filter(value -> !value.isBlank())
-                .findFirst()
-                .orElse("vi");
-        // As in git, the variable is a shell command and the path is its argument.
-        int exit = new ProcessBuilder("sh", "-c", editor + " \"$1\"", "sh", local.toString())
-                .directory(context.workingDirectory().toFile())
-                .inheritIO()
-                .start()
-                .waitFor();
+        int exit = Editor.run(local, context.environment(), context.workingDirectory());
         if (exit != 0) throw new IOException("the editor exited with code " + exit + ", so nothing was released");
     }
 

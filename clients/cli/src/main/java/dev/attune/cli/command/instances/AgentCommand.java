@@ -15,6 +15,7 @@ import dev.attune.cli.agent.ServiceReloader;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
+import dev.attune.cli.command.support.UnixRequirement;
 import dev.attune.cli.process.ShellCommand;
 import dev.attune.cli.process.TerminationSignal;
 import dev.attune.client.AttuneClient;
@@ -139,6 +140,7 @@ public final class AgentCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        UnixRequirement.check("agent");
         subscription.place(place);
         String application = Names.require("environment", subscription.environment) + "/"
                 + Names.require("application", subscription.application);

@@ -5,6 +5,7 @@ import dev.attune.cli.agent.StartVerifier;
 import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
+import dev.attune.cli.command.support.UnixRequirement;
 import dev.attune.cli.output.Terminal;
 import dev.attune.cli.process.SignalForwarder;
 import dev.attune.cli.process.SupervisedProcess;
@@ -115,6 +116,7 @@ public final class ExecCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
+        UnixRequirement.check("exec");
         Terminal terminal = context.terminal();
         var program = new SupervisedProcess(subscription.program(command), pristine, Duration.ofSeconds(graceSeconds));
         var agent = new ProcessAgent(program, subscription.files, level, settings(program, terminal), terminal::say);

@@ -15,6 +15,7 @@ import dev.attune.api.transfer.ImportCheckRequest;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
+import dev.attune.services.autopilot.FixedSurvey;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -88,7 +89,7 @@ final class ApplyAndCatalogRows {
                 "ApplyService.recordStatus/3",
                 Set.of(Verb.EDIT),
                 by -> apply.recordStatus(by, source, new SourceStatusRequest("ok", 1L, null)));
-        RuleService rules = new RuleService(reads, files.pipeline().rules(), audit);
+        RuleService rules = new RuleService(reads, files.pipeline().rules(), audit, new FixedSurvey());
         matrix.row("RuleService.list/3", Set.of(Verb.READ), by -> rules.list(by, "prod", "orders"));
         matrix.row(
                 "RuleService.copy/4",

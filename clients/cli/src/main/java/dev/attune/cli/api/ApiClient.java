@@ -2,6 +2,7 @@ package dev.attune.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.problem.Problem;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.output.ApiResponse;
@@ -48,6 +49,8 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
     private static final Pattern ESCAPE = Pattern.compile("\\\\u([0-9a-f]{4})");
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    // How long a write waits for the canaries of earlier ones.
+    private static final Duration TURN_TIMEOUT = Duration.ofMinutes(20);
     private static final int BULK_TIMEOUT_FACTOR = 9;
     private static final String CHECK_OUTCOME = "Check whether the change was applied before you retry.";
     private static final long PAUSE_MILLIS = 100;
@@ -171,11 +174,13 @@ public final class ApiClient {
 
     /** Sends a request and returns the response as a stream. The caller closes the body. */
     public HttpResponse<InputStream> send(ApiRequest request) {
-        long deadline = System.nanoTime() + connection.timeout().toNanos();
-        long latestDeadline = System.nanoTime() + connection.timeout().toNanos() * BULK_TIMEOUT_FACTOR;
+        long startNanos = System.nanoTime();
+        long deadline = startNanos + connection.timeout().toNanos();
+        long latestDeadline = startNanos + connection.timeout().toNanos() * BULK_TIMEOUT_FACTOR;
         // One id for all attempts, so a change whose response was lost is not made twice.
         String requestId = request.method().equals("GET") ? null : nextRequestId();
         AttuneException failure = null;
+        String awaited = "";
         int tries = 0;
         while (failure == null || System.nanoTime() < deadline) {
             if (failure != null && tries % connection.endpoints().size() == 0) {
@@ -191,7 +196,15 @@ public final class ApiClient {
                 failure = refusal(problem(response));
                 if (failure.code().retry() != ErrorCode.Retry.SAFE) throw failure;
                 // The node is healthy and had queued the request, so that time does not count toward the timeout.
-                if (failure.code() == ErrorCode.OVERLOADED)
+                String message = String.valueOf(failure.getMessage());
+                if (message.startsWith(ProtectedWrites.WAITS)) {
+                    if (!message.equals(awaited))
+                        messages.accept(
+                                "waiting: " + SafeText.line(message.substring(0, message.lastIndexOf(')') + 1)));
+                    awaited = message;
+                    latestDeadline = Math.max(latestDeadline, startNanos + TURN_TIMEOUT.toNanos());
+                    deadline = Math.min(System.nanoTime() + connection.timeout().toNanos(), latestDeadline);
+                } else if (failure.code() == ErrorCode.OVERLOADED)
                     deadline = Math.min(deadline + System.nanoTime() - sentNanos, latestDeadline);
             } catch (ConnectException | HttpConnectTimeoutException e) {
                 failure = new AttuneException(
@@ -237,7 +250,7 @@ public final class ApiClient {
         for (String header : response.headers().allValues("Attune-Warning")) {
             String note = unescape(header);
             if (coded.stream().noneMatch(each -> each.message().equals(note)))
-                messages.accept("warning: " + SafeText.line(note));
+                messages.accept((note.startsWith(ProtectedWrites.NO_CANARY) ? "" : "warning: ") + SafeText.line(note));
         }
         coded.forEach(warnings);
     }

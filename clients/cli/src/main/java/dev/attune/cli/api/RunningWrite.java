@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Follows the rollout of a write that outlasts its request, for example because instances restart one at a time. */
+/** Follows the rollout of a write that outlasts its request, for example because it has a canary or instances restart. */
 final class RunningWrite {
     private static final int NAMED_INSTANCES_MAX = 5;
 
@@ -24,6 +24,10 @@ final class RunningWrite {
         String environment = address.substring(0, address.lastIndexOf('/'));
         String number = address.substring(environment.length() + 1);
         ApiPath path = ApiPath.environment(environment).resolve("rollouts", number);
+        String watch = "attune rollout watch " + environment + " " + number;
+        Thread onInterrupt = new Thread(() -> messages.accept("The write goes on. To follow it, run: " + watch));
+        Runtime.getRuntime().addShutdownHook(onInterrupt);
+        CanaryProgress canary = new CanaryProgress(client, path, messages);
         RolloutResponse rollout;
         try {
             rollout = client.get(path, RolloutResponse.class).body();
@@ -32,6 +36,7 @@ final class RunningWrite {
                 String now = describeRestarts(rollout);
                 if (!now.isEmpty() && !now.equals(shown)) messages.accept(now);
                 shown = now;
+                if (CanaryProgress.isProtected(rollout)) canary.show(rollout);
                 ApiPath next = path.query("wait", 1)
                         .query("after", rollout.info().progress().step());
                 rollout = client.get(next, RolloutResponse.class).body();
@@ -39,9 +44,10 @@ final class RunningWrite {
         } catch (AttuneException e) {
             throw new AttuneException(
                     ErrorCode.OUTCOME_UNKNOWN,
-                    "The outcome of the write is unknown: " + e.getMessage() + " Run: attune rollout watch "
-                            + environment + " " + number,
+                    "The outcome of the write is unknown: " + e.getMessage() + " Run: " + watch,
                     e);
+        } finally {
+            removeHook(onInterrupt);
         }
         RolloutInfo.Progress progress = rollout.info().progress();
         if (!progress.phase().equals("COMMITTED")) {
@@ -49,8 +55,8 @@ final class RunningWrite {
                     progress.phase().equals("ABORTED") ? "Nothing was published: " : "The release was rolled back: ";
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, outcome + progress.reason());
         }
-        if (rollout.restarts() != null && !progress.reason().isEmpty())
-            messages.accept("warning: " + progress.reason());
+        if ((rollout.restarts() != null || CanaryProgress.isProtected(rollout))
+                && !progress.reason().isEmpty()) messages.accept("warning: " + progress.reason());
         Map<String, Integer> states = Objects.requireNonNullElse(rollout.states(), Map.of());
         if (states.containsKey("LOST"))
             for (var each : client.get(
@@ -63,6 +69,14 @@ final class RunningWrite {
                             + ", which will get the release later");
         return "applied on " + states.getOrDefault("APPLIED", 0) + " of "
                 + rollout.info().targets() + " instances";
+    }
+
+    private static void removeHook(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // The process is ending, and the hook has said so.
+        }
     }
 
     /** Returns which instances have their turn; empty if none has. */

@@ -25,7 +25,10 @@ public record EnvironmentSettingsRequest(
         @JsonPropertyDescription("The bake time, 180 to 3600, or 0 for none. Absent to keep it.") @Nullable Integer bakeSeconds,
         @JsonPropertyDescription(
                         "Whether Attune undoes a write after which an application is clearly worse. Absent to keep it.")
-                @Nullable Boolean bakeUndo) {
+                @Nullable Boolean bakeUndo,
+        @JsonPropertyDescription(
+                        "Whether writes go through a canary, and their bake time undoes harm. Absent to keep it.")
+                @Nullable Boolean protect) {
     /** A freeze window. Both times are required. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Freeze(@Nullable String from, @Nullable String to, @Nullable String reason) {}

@@ -24,7 +24,10 @@ public record EnvironmentSettingsResponse(
         @JsonPropertyDescription("The bake time; 0 if it is off. Absent for the default, 300.") @Nullable Integer bakeSeconds,
         @JsonPropertyDescription(
                         "True if Attune undoes a write after which an application is clearly worse; otherwise absent.")
-                @Nullable Boolean bakeUndo) {
+                @Nullable Boolean bakeUndo,
+        @JsonPropertyDescription(
+                        "True if writes go through a canary, and their bake time undoes harm; otherwise absent.")
+                @Nullable Boolean protect) {
     /** A freeze window. */
     public record Freeze(String from, String to, String reason) {}
 

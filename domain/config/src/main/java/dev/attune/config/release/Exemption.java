@@ -1,9 +1,11 @@
 package dev.attune.config.release;
 
-/** A safety rule that the author of a write has explicitly asked to skip. */
+/** A safety rule that a write skips at the request of its author or client. */
 public enum Exemption {
     /** An unmarked value is stored in plaintext, even if it replaces a secret. */
     PLAINTEXT,
     /** Approvals and freezes do not apply. The write is audited and announced as an emergency release. */
-    EMERGENCY
+    EMERGENCY,
+    /** A protected environment tests the write on no canary, because its client cannot wait for minutes. */
+    CANARY
 }

@@ -1,5 +1,6 @@
 package dev.attune.config.settings;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,10 +8,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param strategy null for the default of the compatibility level
  * @param voteSeconds how long a checked write waits for an instance's vote
+ * @param protect whether a write goes through a canary, and its bake time undoes harm
  */
-public record DeliveryDefaults(@Nullable WriteStrategy strategy, int voteSeconds) {
+public record DeliveryDefaults(
+        @Nullable WriteStrategy strategy,
+        int voteSeconds,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean protect) {
     /** The settings of a new environment. */
-    public static final DeliveryDefaults DEFAULT = new DeliveryDefaults(null, 2);
+    public static final DeliveryDefaults DEFAULT = new DeliveryDefaults(null, 2, false);
 
     private static final int VOTE_SECONDS_MAX = 60;
 
@@ -18,6 +23,8 @@ public record DeliveryDefaults(@Nullable WriteStrategy strategy, int voteSeconds
         // Other writes do not wait for an atomic rollout, so concurrent ones would fail.
         if (strategy == WriteStrategy.ATOMIC)
             throw new IllegalArgumentException("strategy: atomic (expected: checked or immediate)");
+        if (protect && strategy == WriteStrategy.IMMEDIATE)
+            throw new IllegalArgumentException("strategy: immediate in a protected environment (expected: checked)");
         if (voteSeconds < 1 || voteSeconds > VOTE_SECONDS_MAX)
             throw new IllegalArgumentException(
                     "voteSeconds: " + voteSeconds + " (expected: 1.." + VOTE_SECONDS_MAX + ")");
@@ -26,7 +33,7 @@ public record DeliveryDefaults(@Nullable WriteStrategy strategy, int voteSeconds
     /** Returns the strategy that applies at a level. */
     public WriteStrategy strategyAt(CompatibilityLevel level) {
         if (strategy != null) return strategy;
-        return level.enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)
+        return protect || level.enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)
                 ? WriteStrategy.CHECKED
                 : WriteStrategy.IMMEDIATE;
     }

@@ -107,6 +107,8 @@ public record EnvironmentSettings(
         this.delivery = delivery == null ? DeliveryDefaults.DEFAULT : delivery;
         this.emergencyPolicies = emergencyPolicies == null ? List.of() : List.copyOf(emergencyPolicies);
         this.tuning = tuning == null ? TuningBudgets.DEFAULT : tuning;
+        if (this.delivery.protect() && bake != null && bake.seconds() == 0)
+            throw new IllegalArgumentException("bakeSeconds: 0 in a protected environment (expected: a bake time)");
         if (this.freezes.size() > FREEZES_MAX) throw new IllegalArgumentException("freezes: more than " + FREEZES_MAX);
     }
 
@@ -118,6 +120,11 @@ public record EnvironmentSettings(
     /** Returns the settings of the bake time, or else their defaults. */
     public BakeSettings bakeOrDefault() {
         return bake == null ? BakeSettings.DEFAULT : bake;
+    }
+
+    /** Returns whether the bake time undoes a write after which an application is clearly worse. */
+    public boolean undoesHarm() {
+        return delivery.protect() || bakeOrDefault().undo();
     }
 
     /** Returns these settings with the highest number of approvals that one of the applications needs. */
@@ -150,7 +157,7 @@ public record EnvironmentSettings(
                 approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, policies, next, bake);
     }
 
-    /** Describes the approvals, the bake time and the present or future freezes that these settings have and the next ones lack. */
+    /** Describes the approvals, the protection, the bake time and the present or future freezes that these settings have and the next ones lack. */
     public List<String> listRelaxedBy(EnvironmentSettings next, long nowMillis) {
         List<String> relaxed = new ArrayList<>();
         if (next.approvals < approvals) relaxed.add("approvals lowered from " + approvals + " to " + next.approvals);
@@ -162,7 +169,8 @@ public record EnvironmentSettings(
             if (after < before) relaxed.add("approvals of " + application + " lowered from " + before + " to " + after);
         }
         if (bakeOrDefault().seconds() > 0 && next.bakeOrDefault().seconds() == 0) relaxed.add("bake time turned off");
-        if (bakeOrDefault().undo() && !next.bakeOrDefault().undo()) relaxed.add("automatic undo turned off");
+        if (delivery.protect() && !next.delivery.protect()) relaxed.add("protection turned off");
+        else if (undoesHarm() && !next.undoesHarm()) relaxed.add("automatic undo turned off");
         for (Freeze each : freezes) {
             long from = Math.max(each.fromMillis, nowMillis);
             if (from < each.toMillis

@@ -104,7 +104,7 @@ final class CanaryReplacement {
     }
 
     private boolean coversEveryApplication() {
-        return input.rules().awaitsFleet();
+        return input.rules().awaitsFleet() || plan.isOfWrite();
     }
 
     private long findPlace(Map.Entry<InstanceRef, Target> target) {
@@ -156,9 +156,9 @@ final class CanaryReplacement {
                         || areStopsSuspicious(present.members().size() + vacancies, vacancies))) {
             String why = "canaries keep shutting down while the other instances do not; the release may be the cause";
             return Optional.of(
-                    plan.undecided() == Strategy.Progressive.Undecided.UNDO
-                            ? Moves.back(rollout, StopCause.FAILURE, why, input.nowMillis())
-                            : pause(present, why));
+                    plan.undecided() == Strategy.Progressive.Undecided.PAUSE
+                            ? pause(present, why)
+                            : Moves.back(rollout, StopCause.FAILURE, why, input.nowMillis()));
         }
         Optional<Transition> promotion = coverApplications(stage);
         if (promotion.isPresent()) return dropAbsent().or(() -> promotion);

@@ -77,6 +77,11 @@ public final class Coordinator {
         Phase phase = record.phase();
         return switch (command.kind()) {
             case PAUSE -> {
+                if (record.plan().isProtectedWrite())
+                    throw new AttuneException(
+                            ErrorCode.FAILED_PRECONDITION,
+                            "rollout " + record.number()
+                                    + " delivers a write that others may be waiting for, and cannot be paused (expected: advance or abort)");
                 require(!record.paused() && (phase == Phase.QUEUED || phase == Phase.STAGE), record, "paused");
                 yield new Transition.Move(
                         record.withPaused(true, StepCause.PAUSED_BY_COMMAND.encode() + command.describeAuthor()),
@@ -226,8 +231,15 @@ public final class Coordinator {
         if (record.phase() == Phase.STAGE
                 && verdict != null
                 && verdict.at(record.step()) == VerdictRecord.Judgement.FAILED)
-            return Optional.of(Moves.back(rollout, StopCause.GUARD, "judged: " + verdict.reason(), around.nowMillis()));
+            return Optional.of(
+                    Moves.back(rollout, StopCause.GUARD, describeFailedVerdict(record, verdict), around.nowMillis()));
         return Optional.empty();
+    }
+
+    private static String describeFailedVerdict(RolloutRecord record, VerdictRecord verdict) {
+        return record.plan().isProtectedWrite()
+                ? verdict.reason() + ". If that is intended, repeat the write with --strategy checked"
+                : "judged: " + verdict.reason();
     }
 
     /** While another rollout restarts an instance, a new cohort would change its values, and make its new process restart again. */

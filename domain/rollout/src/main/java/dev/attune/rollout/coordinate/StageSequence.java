@@ -30,8 +30,13 @@ final class StageSequence {
 
     /** Returns the transition to the next stage, or to the switch after the last one. */
     Transition enterNext() {
+        return enterNext("");
+    }
+
+    /** @param gap what the present stage could not test */
+    private Transition enterNext(String gap) {
         int next = record.at().stage() + 1;
-        String why = next == 0 ? StartWait.describeRisk(rollout, input.rules()) : "";
+        String why = next == 0 ? StartWait.describeRisk(rollout, input.rules()) : gap;
         if (rollout.listRemaining().isEmpty()) {
             if (next >= plan.stages().size()) why = Coordinator.UNCHECKED;
             else if (plan.stages().get(next).judged()) why = "the stage waits for an instance to connect";
@@ -59,6 +64,7 @@ final class StageSequence {
         if (stage.judged() && canaries.stream().allMatch(InstanceProgress::abstains))
             return RolloutReasons.describeAbstentions(rollout)
                     .map(who -> leaveUndecided("no canary can test the release; " + who));
+        if (plan.isOfWrite()) return endForWrite(overdue);
         Optional<String> untested = stage.judged() ? findUntested() : Optional.empty();
         if (untested.isPresent()) return untested.map(this::leaveUndecided);
         VerdictRecord verdict = input.verdict();
@@ -70,16 +76,30 @@ final class StageSequence {
         return overdue ? Optional.of(leaveUndecided("no verdict on stage " + number + " in time")) : Optional.empty();
     }
 
+    /** The verdict includes the time of the stage, which does not start again with each new canary. Some key acts, or there would be no stage. */
+    private Optional<Transition> endForWrite(boolean overdue) {
+        if (isCanaryAway()) return Optional.empty();
+        VerdictRecord verdict = input.verdict();
+        if (verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED)
+            return Optional.of(enterNext(verdict.isUnjudged() ? verdict.reason() : ""));
+        return overdue ? Optional.of(leaveUndecided("its guards gave no verdict in time")) : Optional.empty();
+    }
+
     private boolean hasCanaryStopped() {
         return rollout.targets().values().stream()
                 .anyMatch(each -> each.progress().placement().canaryStops() > 0);
     }
 
-    /** Pauses a stage that cannot be evaluated, so that an operator decides, unless the plan asks for a rollback (R10). */
+    /** Pauses a stage that cannot be evaluated, so that an operator decides, unless the plan asks for something else (R10). */
     private Transition leaveUndecided(String why) {
-        if (plan.undecided() == Strategy.Progressive.Undecided.UNDO)
-            return Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
-        return new Transition.Move(record.withPaused(true, why), List.of(), false);
+        return switch (plan.undecided()) {
+            case PAUSE -> new Transition.Move(record.withPaused(true, why), List.of(), false);
+            case UNDO -> Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
+            case PROCEED ->
+                hasCanaryStopped() && rollout.listRemaining().stream().noneMatch(rollout::isCanary)
+                        ? Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis())
+                        : enterNext(VerdictRecord.describeUnjudged("the release", why));
+        };
     }
 
     /** Returns why metrics say nothing about the release: a canary still runs with an old value. */

@@ -112,7 +112,12 @@ public record RolloutPlan(
 
     /** Returns whether an ordinary write started the rollout; see {@link Strategy.Checked}. */
     public boolean isDirect() {
-        return strategy instanceof Strategy.Checked checked && checked.direct();
+        return isProtectedWrite() || (strategy instanceof Strategy.Checked checked && checked.direct());
+    }
+
+    /** Returns whether the rollout is an ordinary write that goes through a canary. */
+    public boolean isProtectedWrite() {
+        return strategy instanceof Strategy.Progressive progressive && progressive.isOfWrite();
     }
 
     /** Returns whether the files were switched before the rollout was stored; see {@link Strategy.Checked}. */

@@ -74,7 +74,12 @@ public sealed interface Strategy {
             /** Pauses the rollout, so that an operator decides. */
             PAUSE,
             /** Rolls back. */
-            UNDO
+            UNDO,
+            /**
+             * Goes on, and says so in the reason; a doubt rolls back. Only the write of a protected environment has it. Its instances have
+             * voted, its writer waits for the outcome, and it never pauses.
+             */
+            PROCEED
         }
 
         /** Creates a strategy that pauses when a stage has no verdict in time. */
@@ -90,6 +95,11 @@ public sealed interface Strategy {
             Deadlines.requireMillis("applyMillis", 1, applyMillis);
             Deadlines.requireMillis("verdictMillis", 1, verdictMillis);
             Deadlines.requireMillis("undoMillis", 1, undoMillis);
+        }
+
+        /** Returns whether this delivers the write of a protected environment. */
+        public boolean isOfWrite() {
+            return undecided == Undecided.PROCEED;
         }
 
         /**

@@ -44,6 +44,7 @@ public final class RolloutRecordCodec {
     private static final int CHECKED = 5;
     private static final int CHECKED_AND_PUBLISHED = 6;
     private static final int PUBLISHED_WITH_VOTERS = 7;
+    private static final int PROGRESSIVE_OF_WRITE = 8;
 
     private RolloutRecordCodec() {}
 
@@ -186,15 +187,17 @@ public final class RolloutRecordCodec {
                 new Strategy.Atomic(
                         new Quorum(in.varint(10_000)),
                         new Deadlines(in.varint(), in.varint(), in.varint(), in.varint()));
-            case PROGRESSIVE, PROGRESSIVE_OR_BACK ->
+            case PROGRESSIVE, PROGRESSIVE_OR_BACK, PROGRESSIVE_OF_WRITE ->
                 new Strategy.Progressive(
                         list(in, 4, Strategy.Progressive.STAGES_MAX, RolloutRecordCodec::readStage),
                         new Strategy.Tolerance(in.varint(Integer.MAX_VALUE), in.varint(Integer.MAX_VALUE)),
                         in.varint(),
                         in.varint(),
-                        kind == PROGRESSIVE
-                                ? Strategy.Progressive.Undecided.PAUSE
-                                : Strategy.Progressive.Undecided.UNDO,
+                        switch (kind) {
+                            case PROGRESSIVE -> Strategy.Progressive.Undecided.PAUSE;
+                            case PROGRESSIVE_OR_BACK -> Strategy.Progressive.Undecided.UNDO;
+                            default -> Strategy.Progressive.Undecided.PROCEED;
+                        },
                         in.varint());
             case IMMEDIATE -> new Strategy.Immediate(in.varint(), in.varint());
             case CHECKED, CHECKED_AND_PUBLISHED, PUBLISHED_WITH_VOTERS ->
@@ -205,7 +208,7 @@ public final class RolloutRecordCodec {
                         in.bool(),
                         kind != CHECKED,
                         kind == PUBLISHED_WITH_VOTERS ? list(in, 2, Integer.MAX_VALUE, Decoder::text) : List.of());
-            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..7)");
+            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..8)");
         };
     }
 
@@ -246,9 +249,13 @@ public final class RolloutRecordCodec {
 
         @Override
         public Encoder progressive(Strategy.Progressive progressive) {
-            boolean back = progressive.undecided() == Strategy.Progressive.Undecided.UNDO;
-            out.byteValue(back ? PROGRESSIVE_OR_BACK : PROGRESSIVE)
-                    .varint(progressive.stages().size());
+            int kind =
+                    switch (progressive.undecided()) {
+                        case PAUSE -> PROGRESSIVE;
+                        case UNDO -> PROGRESSIVE_OR_BACK;
+                        case PROCEED -> PROGRESSIVE_OF_WRITE;
+                    };
+            out.byteValue(kind).varint(progressive.stages().size());
             for (Stage each : progressive.stages())
                 out.varint(each.count())
                         .varint(each.basisPoints())

@@ -9,6 +9,8 @@ package dev.attune.rollout.record;
 public record VerdictRecord(long step, Judgement judgement, double score, String reason) {
     private static final String UNEVALUATED = "the guards could not be evaluated: ";
 
+    private static final String UNJUDGED = "the canary could not judge ";
+
     /** The possible verdicts. Wire-stable: the ordinal is the wire number. */
     public enum Judgement {
         UNDECIDED,
@@ -33,6 +35,16 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
     /** Returns whether a stored reason is from {@link #describeUnevaluated}. */
     public static boolean isUnevaluated(String reason) {
         return reason.startsWith(UNEVALUATED);
+    }
+
+    /** Returns the reason with which a protected write passes a stage that proves little. */
+    public static String describeUnjudged(String subject, String cause) {
+        return UNJUDGED + subject + ": " + cause;
+    }
+
+    /** Returns whether the reason is from {@link #describeUnjudged}. */
+    public boolean isUnjudged() {
+        return reason.startsWith(UNJUDGED);
     }
 
     /**

@@ -1,8 +1,12 @@
 package dev.attune.tuning.bake;
 
 import dev.attune.tuning.traffic.Responses;
+import dev.attune.tuning.traffic.Traffic;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -47,6 +51,17 @@ record Period(
     /** Returns whether any instance reported. Without that, no requests are missing data, and not silence. */
     boolean isHeard() {
         return instances != ResponseTable.EMPTY;
+    }
+
+    /** Returns the requests of some instances, as one route. */
+    Period limitTo(Collection<String> names) {
+        SortedMap<String, Responses> own = new TreeMap<>();
+        for (String each : names) if (instances.contains(each)) own.put(each, instances.get(each));
+        if (own.isEmpty())
+            return new Period(steps, Responses.NONE, ResponseTable.EMPTY, ResponseTable.EMPTY, Map.of(), incomplete);
+        Responses sum = own.values().stream().reduce(Responses.NONE, Responses::plus);
+        ResponseTable route = new ResponseTable(new TreeMap<>(Map.of(Traffic.UNMATCHED, sum)));
+        return new Period(steps, sum, route, new ResponseTable(own), Map.of(), incomplete);
     }
 
     Period withoutRoutes() {

@@ -229,6 +229,11 @@ public final class TrafficLog {
         return select(first, step);
     }
 
+    /** Returns the finished steps of the last 90 seconds, oldest first. */
+    List<Period> readRecent() {
+        return select(step - SINGLE_STEPS, step);
+    }
+
     private List<Period> select(long first, long end) {
         long oldest = step - steps.size();
         long from = Math.max(first, oldest);

@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.tuning.bake.CanaryRule;
 import dev.attune.tuning.bake.TrafficLog;
 import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.policy.ShopSecond.Flow;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -40,6 +42,7 @@ final class SimulatedShop {
     private final double severity;
     private final int[] phases;
     private List<GuardSpec> guards = READER.guards("guards: [default]");
+    private String deployment = "";
     private int now = -HISTORY;
     private boolean hasCanary = true;
 
@@ -115,6 +118,35 @@ final class SimulatedShop {
                     || review.concern() == StageReview.Concern.DOUBTFUL
                     || now >= seconds) return review;
         }
+    }
+
+    /** Runs the stage of a protected write until it is decided. */
+    CanaryJudge.Decision runProtected() {
+        TrafficLog log = new TrafficLog(step());
+        store.passRequestsTo(new TrafficRecorder(log));
+        while (now < 0) advance(log);
+        TrafficHistory before = analyze().readFleetHistory();
+        CanaryJudge judge = new CanaryJudge(log);
+        long changedStep = step();
+        var evaluator = new StageEvaluator(
+                StageEvaluator.DEFAULT.alpha(),
+                Steps.DEFAULT.times(CanaryRule.STAGE_STEPS),
+                StageEvaluator.DEFAULT.pointsMin());
+        while (true) {
+            StageEvidence stage = new StageEvidence(
+                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, deployment);
+            CanaryJudge.Decision decision = judge.decide(
+                    analyze().review(evaluator, guards, stage, Map.of(), before),
+                    log,
+                    new CanaryJudge.Stage(Set.of("i0"), changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS));
+            if (decision.result() != CanaryJudge.Result.WAITING) return decision;
+            advance(log);
+        }
+    }
+
+    SimulatedShop afterDeployment() {
+        deployment = "version 2";
+        return this;
     }
 
     private StageAnalysis analyze() {

@@ -149,7 +149,9 @@ public final class CanaryAnalyzer {
             StageWatch known = watches.get(name(record));
             if (known != null) return known;
         }
-        StageWatch watch = new StageWatch(dependencies.signals(), specs, times, guards::comparesRoutes);
+        boolean isProtected = record.plan().isProtectedWrite();
+        StageWatch watch =
+                new StageWatch(dependencies.signals(), specs, times, () -> isProtected || guards.comparesRoutes());
         reads.one(RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.STALE)
                 .ifPresent(stored -> watch.takeOver(RolloutRecordCodec.decodeVerdict(stored.value())));
         synchronized (this) {

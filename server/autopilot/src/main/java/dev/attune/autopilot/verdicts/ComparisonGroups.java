@@ -11,7 +11,9 @@ import dev.attune.tuning.signal.ComparisonSide;
 import dev.attune.tuning.verdict.StageEvidence.Canaries;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The comparison groups of a stage. The instances that the stage added are the canaries, and those that still have the
@@ -76,8 +78,14 @@ record ComparisonGroups(SortedMap<SignalScope, SortedMap<String, ComparisonSide>
 
     /** Returns how many instances of an application are on a side. */
     long count(SignalScope scope, ComparisonSide side) {
-        return byScope.getOrDefault(scope, new TreeMap<>()).values().stream()
-                .filter(each -> each == side)
-                .count();
+        return list(scope, side).size();
+    }
+
+    SortedSet<String> list(SignalScope scope, ComparisonSide side) {
+        SortedSet<String> ids = new TreeSet<>();
+        byScope.getOrDefault(scope, new TreeMap<>()).forEach((id, own) -> {
+            if (own == side) ids.add(id);
+        });
+        return ids;
     }
 }

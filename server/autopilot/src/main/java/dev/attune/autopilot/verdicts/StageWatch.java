@@ -67,6 +67,7 @@ final class StageWatch {
     private final List<GuardSpec> guards;
     private final RolloutTimes times;
     private final BooleanSupplier comparesRoutes;
+    private final ProtectedStage protection;
     private final FleetHistories histories = new FleetHistories();
     private final List<CodedWarning> warnings = new ArrayList<>();
     private final GuardCharts charts = new GuardCharts();
@@ -90,6 +91,7 @@ final class StageWatch {
         this.signals = signals;
         this.guards = List.copyOf(guards);
         this.times = times;
+        this.protection = new ProtectedStage(signals);
     }
 
     /**
@@ -132,7 +134,7 @@ final class StageWatch {
 
     private Finding judge(RolloutRecord record, ComparisonGroups sides, long minimumMillis, long nowMillis) {
         warnings.clear();
-        List<StageReview> reviews = new ArrayList<>();
+        Map<SignalScope, StageReview> reviews = new TreeMap<>();
         EvidenceCollector shown = new EvidenceCollector();
         for (SignalScope scope : sides.byScope().keySet()) {
             if (sides.count(scope, ComparisonSide.CANARY) == 0) {
@@ -143,9 +145,13 @@ final class StageWatch {
             }
             StageReview one = requireHistory(evaluate(sides, scope, minimumMillis, nowMillis), scope, record.step());
             shown.add(one.stage().verdict(), json(scope, sides, one));
-            reviews.add(one);
+            reviews.put(scope, one);
         }
-        StageReview review = reviews.stream()
+        if (record.plan().isProtectedWrite()) {
+            VerdictRecord decided = protection.decide(record, sides, reviews, changedAtMillis, nowMillis);
+            return new Finding(decided, evidence(record, decided.judgement(), decided.reason(), shown, nowMillis));
+        }
+        StageReview review = reviews.values().stream()
                 .max(SEVERITY)
                 .orElse(StageReview.of(
                         new StageVerdict(Verdict.INCONCLUSIVE, "nobody has the release in this stage", List.of())));

@@ -8,6 +8,7 @@ import dev.attune.autopilot.prometheus.ExternalQueryPoller;
 import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.scrape.Scraper;
 import dev.attune.autopilot.signals.DroppedMetrics;
+import dev.attune.autopilot.signals.LeaderSurvey;
 import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.LogLineRoutes;
 import dev.attune.autopilot.signals.SessionSignalSink;
@@ -31,6 +32,7 @@ import dev.attune.services.autopilot.InstanceMetricSink;
 import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.autopilot.Proposals;
 import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.problems.ProblemSource;
@@ -48,6 +50,7 @@ final class AutopilotWiring implements Autopilot {
     private final KeyspaceClient reads;
     private final SignalNode signals;
     private final SignalService access;
+    private final TrafficSurvey survey;
     private final Guards guards;
     private final RolloutTimes rolloutTimes;
     private final PrometheusClient prometheus = new PrometheusClient();
@@ -72,6 +75,12 @@ final class AutopilotWiring implements Autopilot {
                 host.steps(),
                 host.memory()));
         this.access = new SignalService(signals, reads, new Audit(clock));
+        this.survey = new LeaderSurvey(signals);
+    }
+
+    @Override
+    public TrafficSurvey survey() {
+        return survey;
     }
 
     @Override

@@ -49,6 +49,7 @@ import dev.attune.services.auth.ExpiredTokens;
 import dev.attune.services.autopilot.Autopilot;
 import dev.attune.services.autopilot.AutopilotProvider;
 import dev.attune.services.autopilot.PrometheusServer;
+import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
@@ -326,13 +327,15 @@ public final class AttuneNode implements AutoCloseable {
         InstanceDirectory directory = instanceWiring.directory();
         PolicyTexts policies = new PolicyTexts(metricStep);
         InstanceReader connected = new ClusterInstanceReader(directory, problems.monitor());
+        CompletableFuture<TrafficSurvey> survey = new CompletableFuture<>();
         CheckedDelivery votes = new CheckedDelivery(
                 core.keyspace(),
                 directory,
                 instanceWiring.voters(),
                 instanceWiring,
                 audit,
-                core.host().memory());
+                core.host().memory(),
+                survey::join);
         ServiceWiring services = new ServiceWiring(
                 core,
                 keyspace -> FileServices.create(keyspace, clock, secrets, policies, connected, votes),
@@ -349,9 +352,10 @@ public final class AttuneNode implements AutoCloseable {
         leader.every(3_600, "expired-tokens", new ExpiredTokens(new KeyspaceClient(core.keyspace()), audit)::delete);
         Autopilot autopilot =
                 createAutopilot(new AutopilotProvider.Sources(core.keyspace(), files, policies, directory, connected));
+        survey.complete(autopilot.survey());
         RolloutParts rollouts = services.createRollouts(directory, autopilot.guardCheck());
         Autopilot.Engine tuning = autopilot.createEngine(rollouts);
-        ChangeService changes = services.mount(table, leader, directory, rollouts, tuning, autopilot.traffic());
+        ChangeService changes = services.mount(table, leader, directory, rollouts, tuning, autopilot);
         rollouts.mount(table);
         problems.shared()
                 .add(

@@ -131,7 +131,7 @@ final class ServiceWiring {
             InstanceDirectory instances,
             RolloutParts rollouts,
             Autopilot.Engine tuning,
-            TrafficSource traffic) {
+            Autopilot autopilot) {
         InstanceService fleet = new InstanceService(instances, files);
         CrashService crashes = new CrashService(reads, clock);
         new InstanceRoutes(fleet, new StartFailureService(reads, instances.local(), clock), crashes).mount(table);
@@ -145,7 +145,7 @@ final class ServiceWiring {
 
         SettingsService settings = new SettingsService(reads, audit);
         new SettingsRoutes(settings, fileServices.pipeline().rules()).mount(table);
-        new RuleRoutes(new RuleService(reads, fileServices.pipeline().rules(), audit)).mount(table);
+        new RuleRoutes(new RuleService(reads, fileServices.pipeline().rules(), audit, autopilot.survey())).mount(table);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, clock, fileServices.pipeline().rolloutIndex());
         new BulkFileRoutes(new BulkFileService(files, settings, retention)).mount(table);
@@ -182,7 +182,7 @@ final class ServiceWiring {
                 tuning.proposals(),
                 core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);
-        mountAuditLog(table, leader, changes, rollouts, traffic);
+        mountAuditLog(table, leader, changes, rollouts, autopilot.traffic());
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
         new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
         return changes;

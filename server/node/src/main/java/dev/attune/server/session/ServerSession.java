@@ -271,7 +271,7 @@ final class ServerSession implements ClientFrame.Handler {
      */
     private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame, RequestWarnings warnings) {
         PublishService publisher = services.files().publisher();
-        WriteOptions options = new WriteOptions(frame.message(), frame.base());
+        WriteOptions options = new WriteOptions(frame.message(), frame.base()).withoutCanary();
         Function<Supplier<PublishResult>, CompletableFuture<PublishResult>> worker =
                 write -> onWorker(() -> warnings.collect(() -> awaitOutcome(frame.id(), write.get())));
         if (frameBytes > MemoryPool.SMALL_BYTES)

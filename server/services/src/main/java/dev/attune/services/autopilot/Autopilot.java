@@ -20,6 +20,9 @@ public interface Autopilot {
     /** Returns the data of the bake time. */
     TrafficSource traffic();
 
+    /** Returns what protected environments need to know about traffic. */
+    TrafficSurvey survey();
+
     /** Sets the servers that run the PromQL of guards and policies, by environment. */
     void usePrometheus(Map<String, PrometheusServer> servers);
 

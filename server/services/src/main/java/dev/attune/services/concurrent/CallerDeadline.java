@@ -40,6 +40,11 @@ public final class CallerDeadline {
         }
     }
 
+    /** Returns whether the caller of this thread has such a deadline. */
+    public static boolean isSet() {
+        return CURRENT.get() != null;
+    }
+
     /** Returns how much of a wait fits before the deadline. */
     public static long limit(long millis) {
         CallerDeadline deadline = CURRENT.get();

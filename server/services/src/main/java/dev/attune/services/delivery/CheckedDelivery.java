@@ -1,8 +1,10 @@
 package dev.attune.services.delivery;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
@@ -19,6 +21,7 @@ import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.concurrent.WaitingWrites;
@@ -35,6 +38,7 @@ import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
+import dev.attune.services.pipeline.Protection;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.rollouts.RepeatedWrites;
 import dev.attune.services.rollouts.WriteRollouts;
@@ -45,17 +49,21 @@ import dev.attune.services.votes.VotePeers;
 import dev.attune.services.votes.VoterCensus;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Chooses how a write reaches the instances. Thread-safe; blocks. */
 public final class CheckedDelivery implements InstanceDelivery {
 
     // A larger write is stored first and voted on in a rollout, because every node would have to hold it in memory.
     private static final long PROPOSAL_BYTES_MAX = 2 << 20;
+    private static final String TOO_LARGE = "the changed files exceed " + (PROPOSAL_BYTES_MAX >> 20) + " MiB";
 
     private final KeyspaceClient store;
     private final LocalVoters local;
@@ -64,15 +72,19 @@ public final class CheckedDelivery implements InstanceDelivery {
     private final WriteRollouts rollouts;
     private final CheckedWrite.Parts parts;
     private final WriteTurns turns;
+    private final Supplier<TrafficSurvey> survey;
     private final WaitingWrites waiting = new WaitingWrites();
 
+    /** @param survey is first called by a write, because it depends on the services that use this delivery */
     public CheckedDelivery(
             Keyspace keyspace,
             InstanceDirectory instances,
             LocalVoters local,
             VotePeers peers,
             Audit audit,
-            MemoryBudget memory) {
+            MemoryBudget memory,
+            Supplier<TrafficSurvey> survey) {
+        this.survey = survey;
         this.store = new KeyspaceClient(keyspace);
         this.local = local;
         this.peers = peers;
@@ -101,6 +113,8 @@ public final class CheckedDelivery implements InstanceDelivery {
     @Override
     public PreparedWrite prepare(StoreView view, Order order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
+        boolean isProtected = order.protection() == Protection.CANARY;
+        if (isProtected) turns.awaitCanaries(view, plan, any -> false);
         if (!order.isUrgent()) turns.awaitTurn(view, plan);
         if (order.strategy() == WriteStrategy.IMMEDIATE || !plan.allowsVote())
             return new PreparedWrite(plan, toWrites(view, order), DeliveryStatus.NONE);
@@ -119,6 +133,11 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (undoable.isEmpty() || (!upgraded && !plan.allowsRollout()))
             return new PreparedWrite(plan, writes, DeliveryStatus.NONE);
         ProposedWrite proposal = ProposedWrite.of(writes.operations(), view.revision());
+        if (isProtected) {
+            Optional<String> obstacle = findObstacleToCanary(view, order, scope, proposal);
+            if (obstacle.isEmpty()) return prepareCanary(view, order, scope, undoable.get(), proposal);
+            RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + obstacle.get());
+        }
         boolean votesInRollout =
                 order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX || !upgraded;
         if (votesInRollout && plan.allowsRollout()) {
@@ -134,13 +153,54 @@ public final class CheckedDelivery implements InstanceDelivery {
                         () -> check(view, order, scope, undoable.get(), proposal, write -> write.run(all, onRefusal))));
     }
 
-    private DeliveryStatus check(
+    /** Returns why the write of a protected environment gets no canary. It may first wait for the canary of another write. */
+    private Optional<String> findObstacleToCanary(
+            StoreView view, Order order, InstanceScope scope, ProposedWrite proposal) {
+        ReleaseGate.AdmittedPlan plan = order.plan();
+        if (plan.files().stream()
+                .anyMatch(each -> each.pointer().map(Pointer::hold).isPresent()))
+            return Optional.of("a rollout is changing other keys of the file");
+        if (proposal.measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
+        view.beforeWaiting();
+        CanaryChoice choice = new CanaryChoice(survey.get().run(scope).orElse(null));
+        boolean isShared = scope.application().isEmpty();
+        if (!choice.hasCandidate())
+            return isShared
+                    ? Optional.of("no application has enough instances and requests")
+                    : choice.findTrafficGap(scope.application()).map(gap -> scope.application() + " " + gap);
+        turns.awaitCanaries(
+                view,
+                plan,
+                each -> (isShared || each.equals(scope.application()))
+                        && choice.findTrafficGap(each).isEmpty());
+        boolean restarts = plan.files().get(0).environment().restart();
+        return runDry(
+                scope,
+                proposal,
+                view.revision(),
+                (poll, votes) -> choice.findObstacle(votes, poll.listForecasts(), restarts));
+    }
+
+    /** The instances vote as on any write, so a refusal is as quick and leaves no rollout. */
+    private PreparedWrite prepareCanary(
+            StoreView view, Order order, InstanceScope scope, RolloutPlan plan, ProposedWrite proposal) {
+        PlannedWrites writes = rollouts.planCanary(view, order, survey.get().steps());
+        return new PreparedWrite(order.plan(), writes, (all, onRefusal) -> {
+            FleetTally votes = waiting.run(
+                    false, () -> check(view, order, scope, plan, proposal, write -> write.vote(all, onRefusal)));
+            long revision = view.commit(all.conditions(), all.operations());
+            return rollouts.toOpen(Objects.requireNonNull(writes.rollout()), revision)
+                    .afterVote(votes.countAgreed());
+        });
+    }
+
+    private <T> T check(
             StoreView view,
             Order order,
             InstanceScope scope,
             RolloutPlan plan,
             ProposedWrite proposal,
-            Function<CheckedWrite, DeliveryStatus> run) {
+            Function<CheckedWrite, T> run) {
         memory.requireRoom(proposal.measure());
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         if (!order.isUrgent())
@@ -174,15 +234,21 @@ public final class CheckedDelivery implements InstanceDelivery {
     @Override
     public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
         ProposedWrite proposal = ProposedWrite.of(writes, revision);
-        if (proposal.measure() > PROPOSAL_BYTES_MAX)
-            return DryRunVote.unchecked("the changed files exceed " + (PROPOSAL_BYTES_MAX >> 20) + " MiB");
+        if (proposal.measure() > PROPOSAL_BYTES_MAX) return DryRunVote.unchecked(TOO_LARGE);
         if (!store.supports(ClusterFeature.VOTE_QUERIES)) return DryRunVote.unchecked("not all nodes are upgraded");
+        return runDry(new InstanceScope(environment, ""), proposal, revision, (poll, votes) -> new DryRunTally(
+                        votes, poll.listForecasts(), listUnchecked(proposal, votes))
+                .toVote());
+    }
+
+    private <T> T runDry(
+            InstanceScope scope, ProposedWrite proposal, long revision, BiFunction<Poll, FleetTally, T> result) {
         memory.requireRoom(proposal.measure());
         return waiting.run(false, () -> {
             try (Poll poll = new Poll(
                     local,
                     peers,
-                    new InstanceScope(environment, ""),
+                    scope,
                     proposal,
                     RestartScope.NONE,
                     now -> new WriteDecision(
@@ -190,8 +256,7 @@ public final class CheckedDelivery implements InstanceDelivery {
                             new HashSet<>(),
                             new FileReaders(store, proposal.listFiles())::includes,
                             now))) {
-                FleetTally votes = poll.voteOnDryRun(revision).tally();
-                return new DryRunTally(votes, poll.listForecasts(), listUnchecked(proposal, votes)).toVote();
+                return result.apply(poll, poll.voteOnDryRun(revision).tally());
             }
         });
     }

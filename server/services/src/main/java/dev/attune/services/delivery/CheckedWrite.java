@@ -73,16 +73,20 @@ final class CheckedWrite {
 
     /** See {@link PreparedWrite#commit}. */
     DeliveryStatus run(PlannedWrites planned, Function<String, List<Operation>> onRefusal) {
+        FleetTally votes = vote(planned, onRefusal);
+        DeliveryStatus status = votes.countAgreed() == 0 ? publishUnchecked(planned, votes) : publish(planned, votes);
+        return status.afterVote(votes.countAgreed());
+    }
+
+    /** Holds the vote, and fails if the instances refuse the write. */
+    FleetTally vote(PlannedWrites planned, Function<String, List<Operation>> onRefusal) {
         WriteVerdict vote = poll.vote(view.revision());
         if (vote.kind() == WriteVerdict.Kind.REFUSE) {
             String reason = vote.tally().findObjection().map(this::explain).orElse(vote.reason());
             throw refuse(planned, reason, onRefusal.apply(reason));
         }
         RequestWarnings.addDeliveryNote(vote.reason());
-        DeliveryStatus status = vote.tally().countAgreed() == 0
-                ? publishUnchecked(planned, vote.tally())
-                : publish(planned, vote.tally());
-        return status.afterVote(vote.tally().countAgreed());
+        return vote.tally();
     }
 
     private DeliveryStatus publishUnchecked(PlannedWrites planned, FleetTally votes) {

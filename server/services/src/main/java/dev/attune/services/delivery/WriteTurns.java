@@ -1,22 +1,35 @@
 package dev.attune.services.delivery;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.RolloutLock;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.concurrent.WaitingWrites;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.rollouts.RecentRollouts;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.store.WatchSpec;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Lets a write wait until the earlier ordinary write of its files has ended. Each wait ends the attempt. Thread-safe; blocks. */
 final class WriteTurns {
@@ -43,6 +56,36 @@ final class WriteTurns {
         findOpenWrite(plan).ifPresent(record -> awaitRecord(view, record));
         for (long number : rollouts.selectWrites(view, plan))
             awaitRecord(view, RolloutKeys.record(plan.environment(), number));
+    }
+
+    /**
+     * Waits for the protected writes that have one of the plan's files, or a canary that could be confused with its own. Guards cannot tell which
+     * of two writes has harmed an application.
+     *
+     * @param needsCanary whether the plan could get a canary in an application
+     */
+    void awaitCanaries(StoreView view, ReleaseGate.AdmittedPlan plan, Predicate<String> needsCanary) {
+        Set<Coordinate> files = plan.files().stream().map(FileSnapshot::file).collect(Collectors.toSet());
+        for (RolloutRecord each : RecentRollouts.list(view, plan.environment())) {
+            if (!each.plan().isProtectedWrite() || each.phase().isEnd()) continue;
+            Rollout running = Rollout.decode(
+                    view.get(RolloutKeys.record(plan.environment(), each.number()))
+                            .orElseThrow(view::outdated),
+                    view.range(RolloutKeys.instances(plan.environment(), each.number())));
+            boolean overlaps = each.plan().files().stream()
+                            .map(FileMove::file)
+                            .anyMatch(file -> files.contains(file) || needsCanary.test(file.application()))
+                    || running.targets().keySet().stream()
+                            .map(InstanceRef::application)
+                            .anyMatch(needsCanary);
+            if (!overlaps) continue;
+            if (awaitChange(view, RolloutKeys.record(plan.environment(), each.number()), false)) throw view.outdated();
+            throw new AttuneException(
+                    ErrorCode.OVERLOADED,
+                    ProtectedWrites.WAITS + " (rollout " + each.number() + " by "
+                            + each.plan().author()
+                            + "). Try again when it has ended, or replace it with a rollback or --strategy immediate.");
+        }
     }
 
     /** See {@link CheckedDelivery#handOverOpenWrite}. */

@@ -41,13 +41,14 @@ public enum ClusterFeature {
     COUNTED_STARTS(4, "A rollout that restarts all instances"),
     FIFTH_LEVEL(5, "Compatibility level 5"),
     SIXTH_LEVEL(6, "Compatibility level 6"),
+    PROTECTED_WRITES(7, "A protected environment"),
     ;
 
     /**
-     * The level of this version; the last released one is 5. The first feature that is added after a release raises it. A member that
+     * The level of this version; the last released one is 6. The first feature that is added after a release raises it. A member that
      * announces none has level 0.
      */
-    public static final int SUPPORTED_LEVEL = 6;
+    public static final int SUPPORTED_LEVEL = 7;
 
     private final int level;
     private final String subject;

@@ -45,10 +45,11 @@ public interface InstanceDelivery {
             WriteStrategy strategy,
             String change,
             Set<Long> replaced,
-            RestartPlan restarts) {
+            RestartPlan restarts,
+            Protection protection) {
         /** Returns whether the write waits for no other write. */
         public boolean isUrgent() {
-            return strategy == WriteStrategy.IMMEDIATE || plan.isUrgent();
+            return strategy == WriteStrategy.IMMEDIATE || plan.isUrgent() || protection == Protection.TURNS_OFF;
         }
     }
 

@@ -219,8 +219,13 @@ public final class WritePipeline {
                     : plan.files().get(0).environment().delivery().strategyAt(store.compatibilityLevel());
             RestartPlan restarts =
                     new UndoneRestarts(view, admitter.rolloutIndex, store.compatibilityLevel()).choose(plan, chosen);
-            InstanceDelivery.Order order =
-                    new InstanceDelivery.Order(plan, chosen, change, Set.copyOf(replaced), restarts);
+            InstanceDelivery.Order order = new InstanceDelivery.Order(
+                    plan,
+                    chosen,
+                    change,
+                    Set.copyOf(replaced),
+                    restarts,
+                    strategy == null ? Protection.of(plan) : Protection.NONE);
             boolean endsMore = false;
             if (order.isUrgent()) {
                 delivery.handOverOpenWrite(view, plan);

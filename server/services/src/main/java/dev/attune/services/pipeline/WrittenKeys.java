@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -63,6 +64,14 @@ final class WrittenKeys {
                 .map(Name::key)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns whether there are written keys, and each gets one of these values, in any letter case. */
+    boolean setsOnly(Set<String> values) {
+        return !names.isEmpty()
+                && names.stream()
+                        .allMatch(each ->
+                                values.contains(after.getOrDefault(each, "").toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the edits that repeat the write in another version. */

@@ -11,6 +11,7 @@ import dev.attune.model.config.FreeText;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.secrets.GrantedPermissions;
 import java.time.Clock;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,13 @@ public record WriteOptions(
 
     public WriteOptions withExemptions(Set<Exemption> requested) {
         return new WriteOptions(message, baseRelease, format, attached, servedType, strategy, requested);
+    }
+
+    /** Returns these options for a client that cannot wait for a canary. */
+    public WriteOptions withoutCanary() {
+        Set<Exemption> all = EnumSet.of(Exemption.CANARY);
+        all.addAll(exemptions);
+        return withExemptions(all);
     }
 
     /** Fails unless the caller has the permissions for the exemptions. */

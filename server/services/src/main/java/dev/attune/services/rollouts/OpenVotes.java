@@ -46,7 +46,11 @@ public final class OpenVotes {
     }
 
     private static Optional<RolloutRecord> stop(RolloutRecord record, boolean pausesStages) {
-        if (pausesStages && record.phase() == Phase.STAGE && !record.paused())
+        // A protected write never pauses. Its vote is over, and the loss of its canary rolls it back.
+        if (pausesStages
+                && record.phase() == Phase.STAGE
+                && !record.paused()
+                && !record.plan().isProtectedWrite())
             return Optional.of(record.withPaused(true, "the cluster was restored from a backup during this stage"));
         if (record.plan().strategy() instanceof Strategy.Immediate
                 || record.plan().isPublished()) return Optional.empty();

@@ -8,18 +8,14 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.RolloutKeys;
-import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
-import java.util.stream.LongStream;
 
 /** Keeps a pipeline's retry from publishing a value that has just crashed all instances, while none of them can vote. */
 public final class RepeatedWrites {
     // Longer than the longest pause of Kubernetes between two starts.
     private static final long RECENT_MILLIS = 600_000;
-    private static final int ROLLOUTS_MAX = 32;
 
     private RepeatedWrites() {}
 
@@ -59,12 +55,7 @@ public final class RepeatedWrites {
     }
 
     private static boolean wasRolledBack(StoreView view, FileMove move, long sinceMillis) {
-        String environment = move.file().environment();
-        long next = RolloutCounter.read(view, environment).next();
-        return LongStream.range(Math.max(1, next - ROLLOUTS_MAX), next)
-                .boxed()
-                .flatMap(number -> view.get(RolloutKeys.record(environment, number)).stream())
-                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
+        return RecentRollouts.list(view, move.file().environment()).stream()
                 .anyMatch(each -> each.plan().isDirect()
                         && each.phase() == Phase.ROLLED_BACK
                         && each.times().phaseMillis() >= sinceMillis

@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 import static dev.attune.api.ApiValues.positiveOrNull;
 import static dev.attune.api.ApiValues.time;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.RolloutInstanceList;
 import dev.attune.api.rollouts.RolloutResponse;
@@ -88,9 +89,14 @@ public final class RolloutJson {
         if (plan.strategy() instanceof Strategy.Atomic atomic)
             return new RolloutInfo.Plan(name, atomic.quorum().basisPoints() / 100.0, null, null, files, restart);
         if (plan.strategy() instanceof Strategy.Progressive progressive) {
-            boolean reverts = progressive.undecided() == Strategy.Progressive.Undecided.UNDO;
+            String undecided =
+                    switch (progressive.undecided()) {
+                        case PAUSE -> "hold";
+                        case UNDO -> "revert";
+                        case PROCEED -> ProtectedWrites.UNDECIDED;
+                    };
             var stages = progressive.stages().stream().map(RolloutJson::toStage).toList();
-            return new RolloutInfo.Plan(name, null, reverts ? "revert" : "hold", stages, files, restart);
+            return new RolloutInfo.Plan(name, null, undecided, stages, files, restart);
         }
         return new RolloutInfo.Plan(name, null, null, null, files, restart);
     }

@@ -8,6 +8,7 @@ import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.Transition;
@@ -15,6 +16,7 @@ import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
@@ -39,6 +41,8 @@ import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.tuning.bake.CanaryRule;
+import dev.attune.tuning.signal.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,11 +52,17 @@ import java.util.stream.Collectors;
 
 /**
  * The rollouts that deliver ordinary writes. One takes over a checked write whose outcome stays open. One also holds the vote of a write that
- * is atomic or large, or made while not all nodes are upgraded. The leader runs it like any other rollout. Thread-safe; blocks.
+ * is atomic or large, or made while not all nodes are upgraded, and one takes the write of a protected environment through a canary. The leader runs it like any other rollout. Thread-safe; blocks.
  */
 public final class WriteRollouts {
     // A node that is slower than this may have voters, which the rollout then finds.
     private static final long QUERY_MILLIS = 200;
+
+    // The guards of a protected write decide at its deadline. The rollout waits this much longer for them.
+    private static final long VERDICT_MARGIN_MILLIS = 30_000;
+
+    private static final Bytes CANARY_GUARDS =
+            Bytes.utf8("guards: [default, {name: new-errors, newErrorTemplate: true}]");
 
     private final KeyspaceClient store;
     private final InstanceDirectory instances;
@@ -129,12 +139,7 @@ public final class WriteRollouts {
         store.requireFeatureIf(checked, ClusterFeature.CHECKED_DELIVERY);
         RolloutCounter counter = RolloutCounter.read(view, scope.environment());
         PlannedWrites writes = withEndings(view, order, plan.toWrites(counter.next()));
-        RolloutRecord record = RolloutRecord.created(
-                counter.next(),
-                toPlan(order, writes.listMoves(), checked),
-                Phase.PENDING,
-                plan.metadata().timeMillis());
-        memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
+        RolloutRecord record = createRecord(counter, order, toPlan(order, writes.listMoves(), checked));
         Optional<FollowUpRestart> restart = FollowUpRestart.plan(view, order, counter.next() + 1);
         List<Operation> records = new ArrayList<>(
                 restart.isEmpty()
@@ -148,6 +153,42 @@ public final class WriteRollouts {
                     view.commit(all.conditions(), all.operations());
                     return awaitOutcome(id, checked ? WriteTimeouts.RESPONSE_MILLIS - view.elapsedMillis() : 0);
                 });
+    }
+
+    private RolloutRecord createRecord(RolloutCounter counter, InstanceDelivery.Order order, RolloutPlan plan) {
+        RolloutRecord record = RolloutRecord.created(
+                counter.next(), plan, Phase.PENDING, order.plan().metadata().timeMillis());
+        memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
+        return record;
+    }
+
+    /** Returns the writes that start the rollout of a protected write: one canary of each application, and then everybody. */
+    public PlannedWrites planCanary(StoreView view, InstanceDelivery.Order order, Steps steps) {
+        String environment = order.plan().environment();
+        RolloutCounter counter = RolloutCounter.read(view, environment);
+        PlannedWrites writes = order.plan().toWrites(counter.next());
+        RolloutPlan checked = toPlan(order, writes.listMoves(), true);
+        Deadlines usual = Deadlines.DEFAULT;
+        long stageMillis = steps.times(CanaryRule.STAGE_STEPS);
+        Strategy strategy = new Strategy.Progressive(
+                List.of(Stage.count(1, stageMillis, true)),
+                Strategy.Tolerance.NONE,
+                usual.applyMillis(),
+                steps.times(CanaryRule.DEADLINE_STEPS) - stageMillis + VERDICT_MARGIN_MILLIS,
+                Strategy.Progressive.Undecided.PROCEED,
+                usual.undoMillis());
+        RolloutPlan plan = new RolloutPlan(
+                checked.files(),
+                strategy,
+                checked.author(),
+                checked.message(),
+                "",
+                RolloutRequestReader.LOST_MILLIS,
+                checked.change(),
+                checked.restarts());
+        List<Operation> records = new ArrayList<>(counter.store(createRecord(counter, order, plan)));
+        records.add(Operation.Put.of(RolloutKeys.guards(environment, counter.next()), CANARY_GUARDS));
+        return writes.with(List.of(counter.unchanged()), records).byRollout(new RolloutId(environment, counter.next()));
     }
 
     private boolean hasVoters(StoreView view, InstanceScope scope, List<FileSnapshot> files) {

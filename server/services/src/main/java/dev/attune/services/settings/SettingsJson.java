@@ -63,7 +63,8 @@ public final class SettingsJson {
                 ApiValues.emptyToNull(settings.emergencyPolicies()),
                 settings.applicationApprovals().isEmpty() ? null : settings.applicationApprovals(),
                 bake.seconds() == BakeSettings.DEFAULT.seconds() ? null : bake.seconds(),
-                bake.undo() ? true : null);
+                bake.undo() ? true : null,
+                delivery.protect() ? true : null);
     }
 
     /** Keeps the current value of the settings that an older client does not know and so does not send. */
@@ -77,7 +78,7 @@ public final class SettingsJson {
                 Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
-    /** Keeps the approvals of applications and the settings of the bake time if the body has none, because an older client does not send them. */
+    /** Keeps the approvals of applications, the protection and the bake time if the body has none, because an older client does not send them. */
     public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body, EnvironmentSettings current) {
         return new EnvironmentSettings(
                 requireNonNullElse(body.approvals(), 0),
@@ -90,7 +91,8 @@ public final class SettingsJson {
                 Boolean.TRUE.equals(body.restart()),
                 new DeliveryDefaults(
                         body.strategy() == null ? null : WriteStrategy.parse(body.strategy()),
-                        requireNonNullElse(body.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds())),
+                        requireNonNullElse(body.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds()),
+                        requireNonNullElse(body.protect(), current.delivery().protect())),
                 toPolicyNames(ApiValues.orEmpty(body.emergencyPolicies())),
                 requireNonNullElse(body.applicationApprovals(), current.applicationApprovals()),
                 new BakeSettings(

@@ -164,6 +164,7 @@ public final class SettingsService {
         reads.requireFeatureIf(
                 settings.delivery().strategy() == WriteStrategy.CHECKED, ClusterFeature.CHECKED_DELIVERY);
         reads.requireFeatureIf(!settings.applicationApprovals().isEmpty(), ClusterFeature.APPLICATION_APPROVALS);
+        reads.requireFeatureIf(settings.delivery().protect(), ClusterFeature.PROTECTED_WRITES);
         List<String> relaxed = environment(caller, environment).listRelaxedBy(settings, audit.millis());
         List<Operation> writes = new ArrayList<>();
         writes.add(Operation.Put.of(EnvironmentSettings.key(environment), settings.encode()));
@@ -183,6 +184,7 @@ public final class SettingsService {
                                 ? ""
                                 : " emergencyPolicies="
                                         + settings.emergencyPolicies().size())
+                        + (settings.delivery().protect() ? " protect=true" : "")
                         + (settings.bake() == null
                                 ? ""
                                 : " bakeSeconds=" + settings.bake().seconds() + " bakeUndo="

@@ -175,9 +175,7 @@ final class ApplicationBake {
         List<TracedWrite> suspects = listSuspects(found);
         if (suspects.stream().allMatch(each -> each.findUndoer(view).isPresent())) return "";
         Optional<String> deployment = findDeployment(suspects, nowMillis);
-        if (!RuleChecker.readSettings(view, application.environment())
-                .bakeOrDefault()
-                .undo()) return deployment.orElse("");
+        if (!RuleChecker.readSettings(view, application.environment()).undoesHarm()) return deployment.orElse("");
         return AutomaticUndo.findObjection(view, found.harm(), suspects, deployment.isPresent())
                 .or(() -> services.undo.run(suspects.get(0), application.application() + " got worse after it"))
                 .map(each ->

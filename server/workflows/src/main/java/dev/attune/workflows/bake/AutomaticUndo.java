@@ -4,8 +4,12 @@ import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
+import dev.attune.model.config.Release;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.tuning.bake.Harm;
@@ -14,6 +18,7 @@ import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteSelector;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +48,29 @@ final class AutomaticUndo {
             return Optional.of("the write is still in progress");
         if (!isUndoable(write)) return Optional.of("the write is a restart or a canary rule");
         if (write.mayChangeSecret(view)) return Optional.of("the write changed a secret");
+        boolean mayBeMeant = harm.kind() == Harm.Kind.REDIRECTS || harm.kind() == Harm.Kind.REJECTS;
+        if (mayBeMeant && write.files().stream().anyMatch(each -> repeatsStopped(view, each)))
+            return Optional.of("the write repeats one that was stopped, so this may be intended");
         return Optional.empty();
+    }
+
+    /** Returns whether an edit has the content of a release just before it that was rolled back or undone. */
+    private static boolean repeatsStopped(StoreView view, WriteRecord.Edit edit) {
+        Optional<String> content = readRelease(view, edit, edit.after()).map(Release::sha256);
+        boolean followsUndo = readRelease(view, edit, edit.before())
+                .filter(each -> each.kind() == ReleaseKind.ROLLBACK)
+                .isPresent();
+        return content.isPresent()
+                && LongStream.range(followsUndo ? edit.before() - 1 : edit.before() + 1, edit.after())
+                        .anyMatch(number -> readRelease(view, edit, number)
+                                .map(Release::sha256)
+                                .equals(content));
+    }
+
+    private static Optional<Release> readRelease(StoreView view, WriteRecord.Edit edit, long number) {
+        if (number < 1) return Optional.empty();
+        return view.get(FileKeys.release(edit.file(), number))
+                .map(stored -> StoredRelease.decode(stored).release());
     }
 
     static boolean isUndoable(TracedWrite write) {

@@ -3,6 +3,7 @@ package dev.attune.workflows.bake;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.BakeSettings;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.autopilot.TrafficSource;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -139,23 +141,19 @@ public final class BakeRunner {
 
     /** Returns the applications whose writes get a bake time, by environment. Deaths are reported anyway, and count here for the undo. */
     private Map<String, List<InstanceScope>> listFollowed(StoreView view, long nowMillis) {
-        Map<String, BakeSettings> settings = new HashMap<>();
-        Function<InstanceScope, BakeSettings> settingsOf =
-                each -> settings.computeIfAbsent(each.environment(), name -> readSettings(view, name));
+        Map<String, EnvironmentSettings> settings = new HashMap<>();
+        Function<InstanceScope, EnvironmentSettings> settingsOf =
+                each -> settings.computeIfAbsent(each.environment(), name -> RuleChecker.readSettings(view, name));
+        Predicate<InstanceScope> hasBakeTime =
+                each -> settingsOf.apply(each).bakeOrDefault().seconds() > 0;
         return Stream.of(
-                        traffic.listReporting(nowMillis).stream()
-                                .filter(each -> settingsOf.apply(each).seconds() > 0),
+                        traffic.listReporting(nowMillis).stream().filter(hasBakeTime),
                         traffic.listConnected().stream()
-                                .filter(each -> settingsOf.apply(each).undo()),
-                        bakes.keySet().stream()
-                                .filter(each -> settingsOf.apply(each).seconds() > 0))
+                                .filter(each -> settingsOf.apply(each).undoesHarm()),
+                        bakes.keySet().stream().filter(hasBakeTime))
                 .flatMap(each -> each)
                 .distinct()
                 .collect(Collectors.groupingBy(InstanceScope::environment));
-    }
-
-    private static BakeSettings readSettings(StoreView view, String environment) {
-        return RuleChecker.readSettings(view, environment).bakeOrDefault();
     }
 
     private void add(StoreView view, TracedWrite write, List<InstanceScope> users, long nowMillis) {
@@ -170,7 +168,8 @@ public final class BakeRunner {
     }
 
     private void update(StoreView view, OpenWrite open, WriteResult result, long nowMillis) {
-        BakeSettings settings = readSettings(view, open.write.environment());
+        BakeSettings settings =
+                RuleChecker.readSettings(view, open.write.environment()).bakeOrDefault();
         for (InstanceScope each : open.users)
             bakes.computeIfAbsent(each, absent -> ApplicationBake.begin(each, services, open.write, nowMillis))
                     .update(view, open.write, result, settings, nowMillis);

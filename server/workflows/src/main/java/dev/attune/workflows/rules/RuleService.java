@@ -7,6 +7,7 @@ import dev.attune.api.catalog.RuleList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.rules.Rule;
@@ -19,8 +20,10 @@ public final class RuleService {
     private final KeyspaceClient store;
     private final RuleChecker checker;
     private final Audit audit;
+    private final TrafficSurvey survey;
 
-    public RuleService(KeyspaceClient store, RuleChecker checker, Audit audit) {
+    public RuleService(KeyspaceClient store, RuleChecker checker, Audit audit, TrafficSurvey survey) {
+        this.survey = survey;
         this.store = store;
         this.checker = checker;
         this.audit = audit;
@@ -35,7 +38,9 @@ public final class RuleService {
             if (application.isEmpty())
                 finder.listApplications(environment).forEach(each -> rules.addAll(finder.list(environment, each)));
             if (caller.may(Permission.ADMIN)) rules.addAll(finder.listGrants(environment, application));
-            return new RuleList(rules.stream()
+            List<RuleList.Entry> entries =
+                    new ArrayList<>(ProtectionRules.list(view, caller.rights(), survey, environment, application));
+            rules.stream()
                     .distinct()
                     .map(each -> new RuleList.Entry(
                             each.kind().word(),
@@ -44,7 +49,8 @@ public final class RuleService {
                             each.name(),
                             !each.coverage().isEmpty(),
                             each.coverage().text()))
-                    .toList());
+                    .forEach(entries::add);
+            return new RuleList(entries);
         });
     }
 

@@ -314,7 +314,8 @@ public final class SettingsCommands {
                                     .toList()),
                     updateApprovals(old.applicationApprovals()),
                     readBakeSeconds(),
-                    bakeUndo == null && Objects.equals(readBakeSeconds(), 0) ? Boolean.FALSE : bakeUndo);
+                    bakeUndo == null && Objects.equals(readBakeSeconds(), 0) ? Boolean.FALSE : bakeUndo,
+                    null);
         }
 
         private @Nullable Integer readBakeSeconds() {

@@ -47,13 +47,16 @@ final class SettingsTables {
                         .toList());
         addEach(table, "emergency-policy", orEmpty(settings.emergencyPolicies()));
         int bakeSeconds = requireNonNullElse(settings.bakeSeconds(), BakeSettings.DEFAULT.seconds());
+        boolean isProtected = Boolean.TRUE.equals(settings.protect());
         TuningBudgets defaults = TuningBudgets.DEFAULT;
         var budgets = requireNonNullElse(
                 settings.tuning(),
                 new EnvironmentSettingsResponse.Tuning(
                         defaults.changesPerHour(), defaults.applicationChangesPerHour(), defaults.changesInProgress()));
         return table.row(
-                        "strategy", requireNonNullElse(settings.strategy(), checkedByDefault ? "checked" : "immediate"))
+                        "strategy",
+                        requireNonNullElse(
+                                settings.strategy(), checkedByDefault || isProtected ? "checked" : "immediate"))
                 .row(
                         "vote-timeout",
                         requireNonNullElse(settings.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds()) + " s")
@@ -63,7 +66,8 @@ final class SettingsTables {
                         bakeSeconds == 0
                                 ? "off"
                                 : bakeSeconds % 60 == 0 ? bakeSeconds / 60 + " min" : bakeSeconds + " s")
-                .row("bake-undo", Boolean.TRUE.equals(settings.bakeUndo()))
+                .row("bake-undo", isProtected || Boolean.TRUE.equals(settings.bakeUndo()))
+                .row("protect", isProtected)
                 .row("keep-releases", settings.keepReleases() == 0 ? "all" : settings.keepReleases())
                 .row("keep-days", settings.keepDays())
                 .row("tuning-per-hour", budgets.changesPerHour())

@@ -33,7 +33,9 @@ public final class CatalogCommands {
 
     /** Adds the commands for environments to a group, and returns the group. */
     public static CommandLine addEnvironmentCommands(CommandLine group) {
-        return addAll(group, "environment", false).addSubcommand("strict", new Strict());
+        return addAll(group, "environment", false)
+                .addSubcommand("strict", new Strict())
+                .addSubcommand("protect", new ProtectCommand());
     }
 
     /** Adds the commands for applications to a group, and returns the group. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The environment settings that come with an import. They are stored last, because they may forbid the import's releases. */
 final class ImportedRules {
     private static final EnvironmentSettingsResponse UNSET =
-            new EnvironmentSettingsResponse(0, List.of(), 0, 0, null, null, null, null, null, null, null, null);
+            new EnvironmentSettingsResponse(0, List.of(), 0, 0, null, null, null, null, null, null, null, null, null);
 
     private final ApiClient client;
     private final ApiPath path;
@@ -77,7 +77,8 @@ final class ImportedRules {
                         next.emergencyPolicies(),
                         counts,
                         next.bakeSeconds(),
-                        next.bakeUndo())));
+                        next.bakeUndo(),
+                        next.protect())));
     }
 
     private boolean isStored(boolean replace) {

@@ -90,7 +90,7 @@ public final class OverrideService {
             done(transaction);
             return new Pinned(hold, 0);
         }
-        WriteOptions edit = WriteOptions.because(why);
+        WriteOptions edit = WriteOptions.because(why).withoutCanary();
         PublishResult published = publisher
                 .set(caller, file, key, value.get(), edit.withAttached(transaction.writes()))
                 .awaitEnd();

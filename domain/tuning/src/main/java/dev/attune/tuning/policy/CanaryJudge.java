@@ -1,0 +1,66 @@
+package dev.attune.tuning.policy;
+
+import dev.attune.tuning.bake.CanaryRule;
+import dev.attune.tuning.bake.Harm;
+import dev.attune.tuning.bake.TrafficLog;
+import dev.attune.tuning.bake.Visibility;
+import dev.attune.tuning.verdict.Verdict;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the canary stage of a protected write for one application. Unlike a rollout, such a write has nobody to ask, so every result of the
+ * guards must lead to a decision in time. Not thread-safe.
+ */
+public final class CanaryJudge {
+    private final CanaryRule rule;
+    private @Nullable Visibility visibility;
+
+    /** The possible decisions, in ascending order of severity. */
+    public enum Result {
+        PASSED,
+        /** The write goes on, and its writer is told why the canary proves little. */
+        NOT_JUDGED,
+        WAITING,
+        FAILED
+    }
+
+    /** A result with its figures, or with what is missing. */
+    public record Decision(Result result, String reason) {}
+
+    /**
+     * The state of the stage.
+     *
+     * @param changedStep when the present canaries got the value
+     * @param hasHistory whether the leader has collected metrics for long enough that their absence means something
+     */
+    public record Stage(Set<String> canaries, long changedStep, boolean hasHistory, boolean isOverdue) {}
+
+    /** Begins when the first canary gets the value. */
+    public CanaryJudge(TrafficLog log) {
+        rule = new CanaryRule(log);
+    }
+
+    /** Decides from the guards' review. Must be called once in each step. */
+    public Decision decide(StageReview review, TrafficLog log, Stage stage) {
+        rule.follow(log, stage.changedStep);
+        // Only the first look counts, because a harmful value can end the requests.
+        if (visibility == null && stage.hasHistory) visibility = Visibility.of(log);
+        Verdict verdict = review.stage().verdict();
+        String reason = review.stage().reason();
+        if (verdict.rollsBack() || review.concern() == StageReview.Concern.DOUBTFUL)
+            return new Decision(Result.FAILED, reason);
+        if (verdict == Verdict.OK) return new Decision(Result.PASSED, reason);
+        if (visibility != null && visibility != Visibility.CANARY)
+            return new Decision(Result.NOT_JUDGED, "it " + visibility.describeGap());
+        // Guards decide nothing beside a deployment, so clear harm must not wait for them.
+        Optional<Harm> harm = rule.findOnCanaries(log, stage.canaries)
+                .filter(each -> stage.isOverdue || (verdict == Verdict.CONFOUNDED && each.sure()));
+        if (harm.isPresent()) return new Decision(Result.FAILED, harm.get().describe());
+        if (!stage.isOverdue) return new Decision(Result.WAITING, reason);
+        return rule.findOnAll(log)
+                .map(each -> new Decision(Result.FAILED, "on all instances together, " + each.describe()))
+                .orElseGet(() -> new Decision(Result.NOT_JUDGED, reason));
+    }
+}

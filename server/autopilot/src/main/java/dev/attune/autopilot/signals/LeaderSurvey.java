@@ -1,0 +1,79 @@
+package dev.attune.autopilot.signals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.http.Json;
+import dev.attune.model.AttuneException;
+import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.tuning.bake.Visibility;
+import dev.attune.tuning.signal.Steps;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Both ends of a {@link TrafficSurvey}. Thread-safe. */
+public final class LeaderSurvey implements TrafficSurvey {
+    /** A new leader needs this many steps until every application has reported requests. */
+    public static final int HISTORY_STEPS = 7;
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderSurvey.class);
+    private static final String ASK = "survey";
+    private static final String ALL = "all";
+
+    private final SignalNode node;
+    private final LeaderTraffic traffic;
+
+    public LeaderSurvey(SignalNode node) {
+        this.node = node;
+        this.traffic = new LeaderTraffic(node.signals());
+        node.answer(ASK, (scope, asked) -> respond(scope, asked.path(ALL).asBoolean()));
+    }
+
+    @Override
+    public Steps steps() {
+        return traffic.steps();
+    }
+
+    @Override
+    public Optional<Map<String, Application>> run(InstanceScope scope) {
+        boolean all = scope.application().isEmpty();
+        ObjectNode query = Json.object()
+                .put("ask", ASK)
+                .put("environment", scope.environment())
+                .put("application", all ? ALL : scope.application())
+                .put(ALL, all);
+        JsonNode response;
+        try {
+            response = Json.tree(Futures.await(node.ask(Json.write(query))));
+        } catch (AttuneException e) {
+            LOG.debug("event=survey-failed", e);
+            return Optional.empty();
+        }
+        if (!response.path("complete").asBoolean()) return Optional.empty();
+        Map<String, Application> found = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> each : response.path("applications").properties())
+            found.put(each.getKey(), Json.readLeniently(each.getValue(), Application.class));
+        return Optional.of(found);
+    }
+
+    private ObjectNode respond(SignalScope wanted, boolean all) {
+        long now = node.clock().millis();
+        ObjectNode response =
+                Json.object().put("complete", traffic.sinceMillis() <= now - steps().times(HISTORY_STEPS));
+        ObjectNode applications = response.putObject("applications");
+        for (SignalScope each : all ? node.signals().listConnected() : List.of(wanted)) {
+            if (!each.environment().equals(wanted.environment())) continue;
+            Visibility visibility =
+                    traffic.read(new InstanceScope(each.environment(), each.application()), now, Visibility::of);
+            applications.putPOJO(
+                    each.application(),
+                    new Application(node.roster().connected(each).size(), visibility));
+        }
+        return response;
+    }
+}

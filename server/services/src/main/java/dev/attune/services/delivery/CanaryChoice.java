@@ -1,0 +1,83 @@
+package dev.attune.services.delivery;
+
+import dev.attune.model.config.ChangeForecast;
+import dev.attune.model.config.KeyStatus;
+import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.write.ForecastGroup;
+import dev.attune.services.autopilot.TrafficSurvey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a canary could tell anything about a write. */
+final class CanaryChoice {
+    private static final int APPLICATIONS_NAMED = 3;
+
+    private final @Nullable Map<String, TrafficSurvey.Application> survey;
+
+    /** @param survey null if the traffic is unknown. The stage then finds out */
+    CanaryChoice(@Nullable Map<String, TrafficSurvey.Application> survey) {
+        this.survey = survey;
+    }
+
+    /** Returns why an application's traffic rules out a canary. */
+    Optional<String> findTrafficGap(String application) {
+        if (survey == null) return Optional.empty();
+        return survey.getOrDefault(application, TrafficSurvey.Application.ABSENT)
+                .findGap();
+    }
+
+    /** Returns whether the traffic of some application allows a canary. */
+    boolean hasCandidate() {
+        return survey == null
+                || survey.keySet().stream()
+                        .anyMatch(each -> findTrafficGap(each).isEmpty());
+    }
+
+    /**
+     * Returns why no affected application gets a canary; empty if one does.
+     *
+     * @param votes the responses to a dry run
+     * @param restarts whether the environment lets a write restart instances
+     */
+    Optional<String> findObstacle(FleetTally votes, List<ForecastGroup> forecasts, boolean restarts) {
+        // The real vote refuses the write. If it does not, this one was no reason to skip the stage.
+        if (votes.findObjection().isPresent()) return Optional.empty();
+        Map<String, Integer> instances = new TreeMap<>(votes.agreed());
+        votes.others().forEach(each -> instances.merge(each.application(), 1, Integer::sum));
+        List<String> gaps = new ArrayList<>();
+        for (Map.Entry<String, Integer> each : instances.entrySet()) {
+            String application = each.getKey();
+            List<ChangeForecast> own = forecasts.stream()
+                    .filter(group -> group.application().equals(application))
+                    .map(ForecastGroup::forecast)
+                    .toList();
+            Optional<String> gap = findTrafficGap(application)
+                    .or(() -> Optional.of("has only one voting instance").filter(any -> each.getValue() < 2))
+                    .or(() -> findKeyGap(own, restarts));
+            if (gap.isEmpty()) return Optional.empty();
+            gaps.add(application + " " + gap.get());
+        }
+        if (gaps.isEmpty()) return Optional.of("no voting instance reads the files");
+        int more = gaps.size() - APPLICATIONS_NAMED;
+        return Optional.of(String.join("; ", gaps.subList(0, Math.min(gaps.size(), APPLICATIONS_NAMED)))
+                + (more > 0 ? "; and " + more + " more" : ""));
+    }
+
+    private static Optional<String> findKeyGap(List<ChangeForecast> forecasts, boolean restarts) {
+        if (forecasts.isEmpty() || forecasts.stream().anyMatch(each -> each.omitted() > 0)) return Optional.empty();
+        boolean needsRestart = false;
+        for (ChangeForecast forecast : forecasts) {
+            for (ChangeForecast.Entry each : forecast.entries()) {
+                if (each.warning() == ChangeForecast.Warning.UNCHECKED
+                        || !each.status().effect().isIneffective()) return Optional.empty();
+                needsRestart |= each.status().effect() == KeyStatus.Effect.RESTART_REQUIRED;
+            }
+        }
+        if (needsRestart) return restarts ? Optional.empty() : Optional.of("uses the change only after a restart");
+        return Optional.of("uses no changed key");
+    }
+}

@@ -1,0 +1,64 @@
+package dev.attune.workflows.rules;
+
+import dev.attune.access.FilePermissions;
+import dev.attune.access.Verb;
+import dev.attune.api.catalog.RuleList;
+import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.files.CatalogReader;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.rules.RuleChecker;
+import dev.attune.tuning.bake.Visibility;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Says what the protection of an environment gives each application at present. */
+final class ProtectionRules {
+    private ProtectionRules() {}
+
+    /**
+     * Lists the applications that the caller may read, and for an empty name also the environment. Blocks.
+     *
+     * @param application empty for all that have files or instances
+     */
+    static List<RuleList.Entry> list(
+            StoreView view, FilePermissions caller, TrafficSurvey survey, String environment, String application) {
+        if (!RuleChecker.readSettings(view, environment).delivery().protect()) return List.of();
+        view.beforeWaiting();
+        Optional<Map<String, TrafficSurvey.Application>> found =
+                survey.run(new InstanceScope(environment, application));
+        Set<String> names = new TreeSet<>(new CatalogReader(view.store())
+                .listNames(environment, view.level())
+                .names());
+        List<RuleList.Entry> entries = new ArrayList<>();
+        if (application.isEmpty()) {
+            found.ifPresent(all -> names.addAll(all.keySet()));
+            entries.add(
+                    new RuleList.Entry(ProtectedWrites.RULE, "", "", "", true, "all applications, present and future"));
+        } else names.retainAll(Set.of(application));
+        for (String name : names)
+            if (caller.allows(Verb.READ, environment, name, ""))
+                entries.add(found.map(all -> describe(name, all.getOrDefault(name, TrafficSurvey.Application.ABSENT)))
+                        .orElseGet(() -> toEntry(
+                                name,
+                                true,
+                                "not known yet, because the leader has only just begun to collect metrics")));
+        return entries;
+    }
+
+    private static RuleList.Entry describe(String name, TrafficSurvey.Application application) {
+        String gap = application.findGap().orElse(null);
+        if (gap == null) return toEntry(name, true, "a canary and the bake time");
+        boolean reports = application.visibility() != Visibility.NO_REPORTS;
+        return toEntry(name, reports, (reports ? "only the bake time: it " : "it ") + gap);
+    }
+
+    private static RuleList.Entry toEntry(String application, boolean matches, String coverage) {
+        return new RuleList.Entry(ProtectedWrites.RULE, application, "", "", matches, coverage);
+    }
+}

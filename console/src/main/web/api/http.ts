@@ -70,6 +70,12 @@ const WITHOUT_EFFECT = /\/(check|dry-run|draft\/\w+|flags\/evaluate|tune\/backte
 /** The warnings of writes, until the user dismisses them. */
 export const writeWarnings = new Store<string[]>([]);
 
+/** What the write of a protected environment waits for: its turn, or the canary of its rollout. */
+export const writeProgress = new Store<"turn" | number | undefined>(undefined);
+
+/** Starts the message of a write that was not stored, because an earlier one is on its canary. */
+const WAITS_FOR_TURN = "An earlier write is being tested on a canary";
+
 function parseWarnings(header: string): string[] {
   try {
     return (JSON.parse(header) as components["schemas"]["CodedWarning"][]).map(({ message }) => message);
@@ -127,8 +133,25 @@ export async function readIfExists<T>(path: string, options?: RequestOptions): P
   }
 }
 
-/** Calls the API once. A write is never repeated here: whoever asked decides that after having looked. */
+/** Calls the API. A write is repeated only while it waits for its turn. After any other failure, the user decides. */
 export async function call<T>(method: string, path: string, options: RequestOptions = {}): Promise<T> {
+  let waited = false;
+  try {
+    for (;;) {
+      try {
+        return await callOnce<T>(method, path, options);
+      } catch (failure) {
+        if (!(failure instanceof Problem) || !failure.message.startsWith(WAITS_FOR_TURN)) throw failure;
+        waited = true;
+        writeProgress.set("turn");
+      }
+    }
+  } finally {
+    if (waited) writeProgress.set(undefined);
+  }
+}
+
+async function callOnce<T>(method: string, path: string, options: RequestOptions): Promise<T> {
   const headers: Record<string, string> = { Accept: options.raw ? "*/*" : "application/json" };
   if (options.ifMatch) headers["If-Match"] = `"${options.ifMatch}"`;
   if (options.createOnly) headers["If-None-Match"] = "*";
@@ -165,12 +188,20 @@ async function awaitOutcome(address: string): Promise<void> {
   const path = api`envs/${environment}/rollouts/${number}`;
   let rollout: RolloutInfo | undefined;
   try {
-    while (!rollout?.ended)
+    while (!rollout?.ended) {
       rollout = await call<RolloutInfo>("GET", path, { query: rollout ? { wait: 20, after: rollout.step } : {} });
+      if (rollout.onInconclusive === "proceed") writeProgress.set(rollout.number);
+    }
   } catch {
     throw new Problem(0, "OUTCOME_UNKNOWN", "");
+  } finally {
+    writeProgress.set(undefined);
   }
-  if (rollout.phase === "COMMITTED") return;
+  if (rollout.phase === "COMMITTED") {
+    if (rollout.onInconclusive === "proceed" && rollout.reason)
+      writeWarnings.set([...writeWarnings.value, rollout.reason]);
+    return;
+  }
   const outcome = rollout.phase === "ABORTED" ? "Nothing was published" : "The release was rolled back";
   throw new Problem(412, "FAILED_PRECONDITION", `${outcome}: ${rollout.reason}`);
 }

@@ -1039,6 +1039,10 @@ export const en = {
   bakeSecondsHelp:
     "For this long after a write, Attune compares each application with the minutes before. 180 to 3600, or 0 for off.",
   bakeUndo: "Undo a write automatically if an application is clearly worse after it",
+  protection: "Protection",
+  protectEnvironment: "Test each write on one canary first, and undo it if an application gets worse",
+  testingOnCanary: (rollout: number) => `Testing the write on a canary (rollout ${rollout}). It goes on if you leave.`,
+  waitingForCanary: "Waiting for the canary of an earlier write",
   bakingUntil: (time: string) => `Baking until ${time}`,
   bakeResults: { "no-harm-seen": "No harm seen", worse: "Worse", "not-judged": "Not judged" },
   worseSince: (application: string, writes: number) =>

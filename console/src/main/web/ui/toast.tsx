@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { writeWarnings } from "../api/http";
+import { writeProgress, writeWarnings } from "../api/http";
 import { t } from "../i18n/words";
 import { Button } from "./button";
 import { Notice } from "./status";
@@ -23,6 +23,7 @@ function dismissWarnings(): void {
 export function ToastHost() {
   const toast = useStore(current);
   const warnings = useStore(writeWarnings);
+  const progress = useStore(writeProgress);
   // They must not outlast a logout.
   useEffect(() => dismissWarnings, []);
   return (
@@ -32,6 +33,9 @@ export function ToastHost() {
           <strong>{toast.text}</strong>
           {toast.warning && <span class="block">{toast.warning}</span>}
         </Notice>
+      )}
+      {progress !== undefined && (
+        <Notice tone="active">{progress === "turn" ? t.waitingForCanary : t.testingOnCanary(progress)}</Notice>
       )}
       <Warnings of={warnings} action={<Button label={t.close} onClick={dismissWarnings} />} />
     </div>

@@ -20,7 +20,7 @@ type Freeze = EnvironmentSettings["freezes"][number];
 /** The server omits the default. */
 const BAKE_SECONDS = 300;
 
-/** The approvals, retention, bake time and freeze windows of an environment. */
+/** The approvals, retention, protection, bake time and freeze windows of an environment. */
 export function SettingsPage({ env }: { env: string }) {
   const path = api`envs/${env}/settings`;
   const settings = useLive<EnvironmentSettings>(path, {}, 60);
@@ -40,6 +40,7 @@ export function SettingsPage({ env }: { env: string }) {
     }));
   const saveBake = (values: FormValues) =>
     update(() => ({ bakeSeconds: values.number("bakeSeconds"), bakeUndo: values.has("bakeUndo") }));
+  const saveProtection = (values: FormValues) => update(() => ({ protect: values.has("protect") }));
   const add = (freeze: Freeze) => update(({ freezes }) => ({ freezes: [...freezes, freeze] }));
   const remove = (freeze: Freeze) =>
     confirmAction({
@@ -61,6 +62,7 @@ export function SettingsPage({ env }: { env: string }) {
           keepDays,
           bakeSeconds = BAKE_SECONDS,
           bakeUndo,
+          protect,
           freezes,
         }) => (
           <>
@@ -85,6 +87,13 @@ export function SettingsPage({ env }: { env: string }) {
                   />
                   <Field name="keepDays" {...count} label={t.keepDays} initial={keepDays} help={t.keepHelp} />
                 </div>
+              </Form>
+            </Card>
+            <Card padded title={t.protection}>
+              <Form action={t.save} blocked={blocked} onSubmit={saveProtection}>
+                <Checkbox name="protect" defaultChecked={protect}>
+                  {t.protectEnvironment}
+                </Checkbox>
               </Form>
             </Card>
             <Card padded title={t.bakeTime}>

@@ -76,7 +76,7 @@ final class StageSequence {
         return overdue ? Optional.of(leaveUndecided("no verdict on stage " + number + " in time")) : Optional.empty();
     }
 
-    /** The verdict includes the time of the stage, which does not start again with each new canary. Some key acts, or there would be no stage. */
+    /** The verdict covers the time of the stage too, so that it can end at once without traffic. A key that needs a restart holds nothing up. */
     private Optional<Transition> endForWrite(boolean overdue) {
         if (isCanaryAway()) return Optional.empty();
         VerdictRecord verdict = input.verdict();

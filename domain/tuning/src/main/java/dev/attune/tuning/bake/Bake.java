@@ -88,8 +88,9 @@ public final class Bake {
 
     /** Starts the time of a write. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
-        // A long rollout, or one write after another, must not keep a reference for ever.
-        if (finding == null && step - reference.step() > TrafficLog.HOUR_STEPS) reference = log.readReference(step);
+        // A long rollout, or one write after another, must not keep a reference for ever, or one without history.
+        if (finding == null && (reference.isTooShort() || step - reference.step() > TrafficLog.HOUR_STEPS))
+            reference = log.readReference(step);
         boolean repairs = isUndo && (finding != null || !writes.isEmpty());
         put(write, new Write(step, step + steps, repairs, false));
         verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));

@@ -59,6 +59,7 @@ public final class CanaryJudge {
                 .filter(each -> stage.isOverdue || (verdict == Verdict.CONFOUNDED && each.sure()));
         if (harm.isPresent()) return new Decision(Result.FAILED, harm.get().describe());
         if (!stage.isOverdue) return new Decision(Result.WAITING, reason);
+        if (review.concern() == StageReview.Concern.VANISHING) return new Decision(Result.FAILED, reason);
         return rule.findOnAll(log)
                 .map(each -> new Decision(Result.FAILED, "on all instances together, " + each.describe()))
                 .orElseGet(() -> new Decision(Result.NOT_JUDGED, reason));

@@ -18,6 +18,8 @@ public record StageReview(StageVerdict stage, Concern concern, Map<String, Chart
         NONE,
         /** There is harm, but the release may not be its cause. The stage waits for a recovery. */
         HELD,
+        /** Requests vanish only on the canaries. They may hang, or go elsewhere, so the stage waits too. */
+        VANISHING,
         /** The release has an effect that may be intended. The rollout pauses. */
         DOUBTFUL
     }

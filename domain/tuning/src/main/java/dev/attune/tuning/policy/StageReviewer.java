@@ -163,7 +163,7 @@ final class StageReviewer {
         return switch (finding.symptom()) {
             case FAILS, REJECTS, ABANDONED, SLOWS -> new Objection(finding, Verdict.REGRESSION, Concern.NONE, reason);
             case REDIRECTS -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.DOUBTFUL, reason);
-            case VANISHES -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.HELD, reason);
+            case VANISHES -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.VANISHING, reason);
         };
     }
 

@@ -54,6 +54,14 @@ final class CanaryJudgeTest {
     }
 
     @Test
+    void routeThatHangsOnTheCanary_rollsBackAtTheDeadline() {
+        assertThat(shop(20, x -> x.when(x.hasRelease, () -> x.hang("GET /items/{id}")))
+                        .runProtected()
+                        .result())
+                .isEqualTo(Result.FAILED);
+    }
+
+    @Test
     void harmToBothGroups_rollsBackAtTheDeadline() {
         SimulatedShop shop = shop(20, x -> x.when(x.time > 0, () -> x.answer(ALL, 500, 0.4)));
 

@@ -62,14 +62,6 @@ final class DemoApi {
                 .findFirst();
     }
 
-    /** Returns the status that each instance reports for a key. */
-    List<String> listEffects(String key) {
-        return getFromAnyNode(APPLICATION + "/instances").findParents("effect").stream()
-                .filter(status -> status.path("key").asText().equals(key))
-                .map(status -> status.path("effect").asText())
-                .toList();
-    }
-
     /** Returns whether all nodes respond with the same state hash. */
     boolean haveSameState() {
         List<String> hashes = nodes.stream()

@@ -65,7 +65,7 @@ final class DemoWorld implements AutoCloseable {
                         "--peers=" + String.join(",", peers),
                         "--bootstrap-token-file=" + tokenFile,
                         "--consensus=" + engine,
-                        // Tuning then takes seconds instead of minutes.
+                        // Canaries and tuning then take seconds instead of minutes.
                         "--metric-step-ms=1000"));
         try {
             for (int i = 0; i < SIZE; i++) {

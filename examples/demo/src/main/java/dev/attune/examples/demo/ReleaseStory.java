@@ -12,7 +12,7 @@ import java.util.List;
 /** Shows how writes end: released, refused or rolled back. Checks each outcome against what the instances run. */
 final class ReleaseStory {
     private static final String DISCOUNT = "prices.discount-percent";
-    private static final String QUEUE = "spring.task.execution.pool.queue-capacity";
+    private static final String FAILING = "carrier.failing";
     private static final int EXIT_FAILED = 1;
     private static final int EXIT_ROLLED_BACK = 9;
 
@@ -29,12 +29,13 @@ final class ReleaseStory {
     }
 
     void show() throws IOException, InterruptedException {
+        for (ServiceInstance each : world.instances()) each.keepServing();
+        String time = awaitNextSecond();
         transcript.printHeading("Change a value while the service runs");
         shell.run("set", DemoWorld.ADDRESS, DISCOUNT, "10");
         awaitPrice("90.00 EUR");
 
         showRefusal();
-        String time = awaitNextSecond();
         transcript.printHeading("A value that fails on one instance is rolled back on all");
         transcript.printComment(
                 "The value passes validation. One instance then fails to apply it, while the write still waits.");
@@ -42,12 +43,12 @@ final class ReleaseStory {
                 .require("cannot print CHF");
         awaitPrice("90.00 EUR");
 
-        showKeyStatuses();
+        showCanary();
         transcript.printHeading("See what changed, and roll back to a time");
         transcript.printComment("The author, bootstrap, is the administrator token that a new cluster creates.");
-        shell.run("history", "demo", "--since", time).require(DemoWorld.WORKERS_KEY + ": 4 -> 6");
+        shell.run("history", "demo", "--since", time).require(DISCOUNT + ": 0 -> 10");
         shell.run("rollback", "demo", "--to", time, "--yes");
-        awaitWorkers(4);
+        awaitPrice("100.00 EUR");
 
         showFailover();
         checkOrders();
@@ -63,13 +64,23 @@ final class ReleaseStory {
                     .equals(List.of(1L, 2L)));
     }
 
-    private void showKeyStatuses() throws IOException, InterruptedException {
-        transcript.printHeading("Resize a thread pool, and learn which key needs a restart");
-        shell.run("set", DemoWorld.ADDRESS, DemoWorld.WORKERS_KEY, "6");
-        awaitWorkers(6);
-        awaitStatus(DemoWorld.WORKERS_KEY, "live");
-        shell.run("set", DemoWorld.ADDRESS, QUEUE, "32");
-        awaitStatus(QUEUE, "restart_required");
+    private void showCanary() throws IOException, InterruptedException {
+        transcript.printHeading("A valid value that breaks requests is stopped on one instance");
+        shell.run("environment", "protect", "demo");
+        transcript.printComment("Every instance accepts this value. With it, each request for a delivery price fails.");
+        long newest = world.instances().stream()
+                .mapToLong(each -> Collections.max(each.releases()))
+                .max()
+                .orElseThrow();
+        shell.runExpecting(EXIT_FAILED, "set", DemoWorld.ADDRESS, FAILING, "1").require("stopped on the canary");
+        long harmed = world.instances().stream()
+                .filter(each -> Collections.max(each.releases()) > newest)
+                .count();
+        if (harmed != 1) throw new DemoFailure(harmed + " instances got the value (expected: 1)");
+        awaitResponse("GET", "/delivery?postcode=10115", " cents");
+        transcript.printComment(
+                "The other two never got it. To keep the next writes quick, the tour ends the protection.");
+        shell.run("environment", "protect", "demo", "--off");
     }
 
     private void showFailover() throws IOException, InterruptedException {
@@ -95,7 +106,7 @@ final class ReleaseStory {
                 throw new DemoFailure(progress.failures() + " requests failed on " + each.id());
             orders += progress.orders();
         }
-        transcript.printComment("The service has handled " + orders + " requests so far, and none failed.");
+        transcript.printComment("The service has handled " + orders + " orders so far, and none failed.");
     }
 
     private void showFailedRestart() throws IOException, InterruptedException {
@@ -122,19 +133,10 @@ final class ReleaseStory {
         awaitResponse("POST", "/orders?items=1&price=100", price);
     }
 
-    private void awaitWorkers(int workers) throws InterruptedException {
-        awaitResponse("GET", "/actuator/metrics/packing.workers", "\"value\":" + workers + ".0");
-    }
-
     private void awaitResponse(String method, String path, String expected) throws InterruptedException {
         for (ServiceInstance each : world.instances())
             shell.await(
                     expected + " from " + each.id(), () -> DemoApi.fetch("127.0.0.1:" + each.port(), method, path, "")
                             .contains(expected));
-    }
-
-    private void awaitStatus(String key, String status) throws InterruptedException {
-        shell.await(key + " to be " + status, () -> api.listEffects(key)
-                .equals(Collections.nCopies(DemoWorld.SIZE, status)));
     }
 }

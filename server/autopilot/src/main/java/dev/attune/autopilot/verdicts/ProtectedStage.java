@@ -20,9 +20,6 @@ import java.util.Map;
 
 /** Combines the {@link CanaryJudge}s of the applications that one protected write affects. Not thread-safe. */
 final class ProtectedStage {
-    // A canary that replaces another one late still gets this long.
-    private static final int CANARY_STEPS_MIN = 5;
-
     private final LeaderTraffic traffic;
     private final Map<SignalScope, CanaryJudge> judges = new HashMap<>();
     private long startMillis = Long.MAX_VALUE;
@@ -50,10 +47,11 @@ final class ProtectedStage {
                 record.plan().restarts().isRequested()
                         ? changedMillis
                         : record.times().createdMillis());
+        // A canary that replaces another one late still gets a whole stage.
         boolean overdue = nowMillis
                 >= Math.max(
                         startMillis + steps.times(CanaryRule.DEADLINE_STEPS),
-                        changedMillis + steps.times(CANARY_STEPS_MIN));
+                        changedMillis + steps.times(CanaryRule.STAGE_STEPS));
         boolean hasHistory = traffic.sinceMillis() <= nowMillis - steps.times(LeaderSurvey.HISTORY_STEPS);
         List<String> gaps = new ArrayList<>();
         String awaited = reviews.isEmpty() ? "no instance has the release yet" : "";

@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.config.change.Change;
 import dev.attune.config.instance.FleetView;
@@ -9,9 +10,11 @@ import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.Json;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -140,7 +143,7 @@ public final class RolloutOperations {
             reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
             RolloutRequest chosen = RestartDefaults.apply(
-                    reads, environment, given ? request : applyPolicy(request, plan.findPolicy()));
+                    reads, environment, given ? request : applyPolicy(environment, request, plan.findPolicy()));
             checkGuards(environment, load, chosen.guards(), checked);
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
             if (request.taken() == RolloutRequest.Taken.QUEUE)
@@ -169,11 +172,14 @@ public final class RolloutOperations {
 
     /** Returns the strategy of the writes that name none. */
     WriteStrategy findDefaultStrategy(String environment) {
+        return readDelivery(environment).strategyAt(reads.compatibilityLevel());
+    }
+
+    private DeliveryDefaults readDelivery(String environment) {
         return reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE)
                 .map(stored -> EnvironmentSettings.decode(stored.value()))
                 .orElse(EnvironmentSettings.NONE)
-                .delivery()
-                .strategyAt(reads.compatibilityLevel());
+                .delivery();
     }
 
     /** A new rollout, and the running ones that it waits for. */
@@ -231,10 +237,16 @@ public final class RolloutOperations {
         return record;
     }
 
-    private RolloutRequest applyPolicy(RolloutRequest request, Optional<PolicyRollout> found) {
+    private RolloutRequest applyPolicy(String environment, RolloutRequest request, Optional<PolicyRollout> found) {
         found.ifPresent(policy -> policy.requireGuards(reads.compatibilityLevel()));
         if (found.isPresent()) return request.by(found.get());
-        if (request.choice() == RolloutRequest.Choice.POLICY_OR_GIVEN) return request;
+        if (request.choice() == RolloutRequest.Choice.POLICY_OR_GIVEN) {
+            if (readDelivery(environment).protect())
+                RequestWarnings.addNote(
+                        ProtectedWrites.NO_CANARY
+                                + "a rollout follows its own strategy. For a canary, use an ordinary write, such as attune set");
+            return request;
+        }
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 "strategy: policy, and no rollout policy names a key that is changed (expected: another strategy)");

@@ -117,7 +117,8 @@ final class Author {
         long number = board.newest() + 1;
         boolean taken = free && chance.below(2) == 0;
         RolloutPlan plan = new RolloutPlan(files, strategy(taken), "ann", "", "", timeout(100, 800));
-        boolean voted = plan.strategy() instanceof Strategy.Atomic || (plan.isDirect() && !plan.isPublished());
+        boolean voted = plan.strategy() instanceof Strategy.Atomic
+                || (plan.strategy() instanceof Strategy.Checked && !plan.isPublished());
         if (voted && !fleet.options().harmless() && files.get(0).after() != 0 && chance.below(5) == 0)
             fleet.judge()
                     .outcomes()
@@ -144,8 +145,19 @@ final class Author {
         Strategy strategy = kind == 2
                 ? new Strategy.Atomic(Quorum.ALL, new Deadlines(1_000, 1_000, 1_000, 1_000))
                 : new Strategy.Progressive(stages, Strategy.Tolerance.NONE, 1_000, 1_000, 1_000);
+        if (kind == 1 || kind == 5) strategy = planProtectedWrite(400, 1_000, 1_000, 1_000);
         RolloutPlan plan = new RolloutPlan(files, strategy, "ann", "", "", 500);
         return kind < 4 ? plan.withRestarts(new RestartPlan(RestartScope.CHANGED, 1, 4_000)) : plan;
+    }
+
+    static Strategy planProtectedWrite(long stageMillis, long applyMillis, long verdictMillis, long undoMillis) {
+        return new Strategy.Progressive(
+                List.of(Stage.count(1, stageMillis, true)),
+                Strategy.Tolerance.NONE,
+                applyMillis,
+                verdictMillis,
+                Strategy.Progressive.Undecided.PROCEED,
+                undoMillis);
     }
 
     private static Operation.Txn creation(RolloutRecord record, boolean taken, Board board) {
@@ -193,6 +205,8 @@ final class Author {
                 }
                 Strategy.Tolerance tolerance = new Strategy.Tolerance(chance.below(3), chance.below(3));
                 long verdict = chance.between(200, 800);
+                if (stages.size() == 1 && percent % 3 != 0)
+                    return planProtectedWrite(stages.get(0).minimumMillis(), apply, verdict, undo);
                 Strategy.Progressive.Undecided undecided =
                         percent % 3 == 0 && !fleet.options().harmless()
                                 ? Strategy.Progressive.Undecided.UNDO

@@ -116,6 +116,7 @@ final class RolloutInvariants {
         if (former.phase() == Phase.CAN_COMMIT && next.phase() == Phase.DO_COMMIT) requireNoRejection(next, counts);
         if (former.phase() == Phase.STAGE && next.paused() && next.reason().startsWith("no verdict"))
             reach.mark(RolloutMarker.PAUSED_WITHOUT_VERDICT);
+        if (next.plan().isProtectedWrite()) judgeProtected(next);
         if (next.phase() == Phase.ROLLING_BACK) undone(former, next);
         if (next.phase() == Phase.ABORTING)
             reach.mark(
@@ -130,6 +131,14 @@ final class RolloutInvariants {
         int settled = counts.getOrDefault(InstanceState.ACCEPTED, 0) + counts.getOrDefault(InstanceState.LOST, 0);
         if (!(next.plan().strategy() instanceof Strategy.Checked) || settled != sum(counts))
             broken(Invariant.QUORUM_KEPT, "rollout " + next.number() + " switches after the vote " + counts);
+    }
+
+    private void judgeProtected(RolloutRecord write) {
+        if (write.paused())
+            broken(Invariant.WRITES_NEVER_PAUSE, "rollout " + write.number() + " pauses: " + write.reason());
+        if (write.phase() != Phase.COMMITTED) return;
+        reach.mark(RolloutMarker.COMMITTED_PROTECTED);
+        if (write.reason().contains("no verdict")) reach.mark(RolloutMarker.PROCEEDED_WITHOUT_VERDICT);
     }
 
     private void undone(RolloutRecord former, RolloutRecord next) {

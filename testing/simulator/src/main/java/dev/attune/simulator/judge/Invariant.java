@@ -70,6 +70,8 @@ public enum Invariant {
     REPAIR_ARRIVES,
     /** A frozen bystander or a short pause changed the outcome of a staged rollout, or a frozen canary did not (R17). */
     STUCK_DECIDES_NOTHING,
+    /** The write of a protected environment paused, so it waits for a person (R10). */
+    WRITES_NEVER_PAUSE,
     /** A target has no terminal state at the end, or a second one (R9). */
     TOTALS_ADD_UP,
     /** Instances do not have what is current, though nothing keeps them from it (R4). */

@@ -14,6 +14,8 @@ public enum RolloutMarker {
     STALE_COORDINATOR_REFUSED("a coordinator's transaction found the record moved"),
     COMMITTED_ATOMIC("an atomic rollout was committed"),
     COMMITTED_PROGRESSIVE("a progressive rollout was committed"),
+    COMMITTED_PROTECTED("a protected write was committed"),
+    PROCEEDED_WITHOUT_VERDICT("a protected write went on without a verdict"),
     COMMITTED_CHECKED("a checked rollout was committed"),
     COMMITTED_IMMEDIATE("an immediate rollout was committed"),
     COMMITTED_SEVERAL_FILES("a rollout of several files was committed"),

@@ -90,6 +90,21 @@ enum FleetMutant {
                 }
             },
             Invariant.RESTARTS_IN_TURN),
+    /** A protected write waits for a person where a rollout would. */
+    PAUSES_PROTECTED_WRITES(
+            () -> new FleetParts() {
+                @Override
+                public Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
+                    return FleetParts.super
+                            .step(rollout, around)
+                            .map(sound -> sound instanceof Transition.Move move
+                                            && move.next().reason().contains("could not judge")
+                                    ? new Transition.Move(
+                                            rollout.record().withPaused(true, "undecided"), List.of(), false)
+                                    : sound);
+                }
+            },
+            Invariant.WRITES_NEVER_PAUSE),
     /** 31: a stage reaches one instance too many. */
     STAGE_LIMIT_OFF_BY_ONE(OffByOne::new, Invariant.BLAST_RADIUS),
     /** 32: an answer is taken for the present step, whichever it names. */

@@ -1,0 +1,174 @@
+package dev.attune.e2e.tuning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.BoundRecord;
+import dev.attune.client.config.Config;
+import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.harness.node.ServerCluster;
+import dev.attune.harness.process.ProcessResult;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.signal.Measurement;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes, instances of the SDK whose responses have the status that their configuration names, and the command. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class ProtectedEnvironmentIT {
+    private static final int STEP_MILLIS = 500;
+    // The bake time needs 12 complete steps before the write.
+    private static final int HISTORY_REPORTS = 18;
+    private static final String STAGE = "testing on the canary";
+
+    // The instances that have answered with something else than 200, as APPLICATION/ID.
+    private final Set<String> harmed = ConcurrentHashMap.newKeySet();
+    private final ServerCluster cluster;
+    private final AttuneClient client;
+    private final InProcessCli attune;
+
+    ProtectedEnvironmentIT(@TempDir Path directory) throws Exception {
+        cluster = ServerCluster.prepare(3, directory.resolve("cluster"))
+                .withArguments("--metric-step-ms", Integer.toString(STEP_MILLIS));
+        cluster.start();
+        attune = new InProcessCli(directory, String.join(",", cluster.endpoints()), cluster.token());
+        client = AttuneClient.builder()
+                .endpoints(cluster.endpoints().get(0))
+                .token(cluster.token())
+                .snapshotDirectory(null)
+                .signalInterval(Duration.ofMillis(STEP_MILLIS))
+                .build();
+        ok("environment protect prod");
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        client.close();
+        cluster.close();
+    }
+
+    @Test
+    void harmfulWrite_staysOnOneInstance_andGetsInWhenItsWriterInsists() {
+        String file = startBusy("redirecting");
+
+        assertThat(attune.refused("", "set", file, "status", "302"))
+                .contains(STAGE, "was rolled back", "stopped on the canary redirecting/", "--strategy checked");
+        assertThat(harmed).filteredOn(each -> each.startsWith("redirecting/")).hasSize(1);
+        assertThat(ok("get " + file)).contains("status=200");
+
+        assertThat(ok("set " + file + " status 302 --strategy checked")).doesNotContain("canary");
+        assertThat(attune.refused("", "history", "prod/redirecting", "--wait")).contains("worse: ");
+        assertThat(ok("cluster doctor")).contains("this may be intended");
+        assertThat(ok("get " + file)).contains("status=302");
+    }
+
+    @Test
+    void twoWriters_takeTurns_andOnlyTheHarmfulOneIsStopped() throws Exception {
+        String file = startBusy("shared");
+        var harmless = attune.runUntilItSays(STAGE, "set", file, "banner", "hello");
+        ProcessResult harmful = attune.run("", "set", file, "status", "500");
+
+        assertThat(harmless.get().code()).as(harmless.get().text()).isZero();
+        assertThat(harmful.text()).contains("stopped on the canary");
+        assertThat(ok("get " + file)).contains("banner=hello", "status=200");
+        assertThat(harmed).filteredOn(each -> each.startsWith("shared/")).hasSize(1);
+    }
+
+    @Test
+    void repairs_andWritesThatNobodyUses_haveNoStage() {
+        String file = startBusy("repaired");
+
+        assertThat(ok("set " + file + " feature false")).doesNotContain("canary");
+        assertThat(ok("rollback " + file + " -y")).doesNotContain("canary");
+        assertThat(ok("set " + file + " unread 1"))
+                .contains("no canary: repaired uses no changed key")
+                .doesNotContain(STAGE);
+        assertThat(attune.refused("", "set", file, "status", "many"))
+                .contains("Nothing was published")
+                .doesNotContain(STAGE);
+    }
+
+    @Test
+    void singleInstance_getsOnlyTheBakeTime_whichUndoesHarm() {
+        String file = start("single", 1);
+        awaitRule("single", "only the bake time: it has only one instance");
+
+        assertThat(ok("set " + file + " status 500")).contains("no canary: single has only one instance");
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(ok("history prod/single")).contains("attune:bake-time"));
+        assertThat(ok("get " + file)).contains("status=200");
+    }
+
+    @Test
+    void protection_isASettingLikeTheOthers() {
+        attune.ok("a=1", "put", "old/app/a.properties", "-f", "-");
+        assertThat(ok("environment protect old")).contains("old is protected", "app", "Nobody hears");
+        ok("environment settings old --keep-days 3");
+        assertThat(attune.refused("", "environment", "settings", "old", "--bake-time", "off"))
+                .contains("protected");
+
+        ok("environment rename old new");
+
+        assertThat(ok("environment settings new -o json")).contains("\"protect\" : true");
+        ok("environment protect new --off");
+        assertThat(ok("environment settings new -o json")).doesNotContain("protect");
+        assertThat(ok("environment rules new")).doesNotContain("protection");
+    }
+
+    private String startBusy(String application) {
+        String file = start(application, 3);
+        awaitRule(application, "a canary and the bake time");
+        return file;
+    }
+
+    private void awaitRule(String application, String text) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(ok("application rules prod/" + application)).contains(text));
+    }
+
+    /** Returns the address of the application's file. */
+    private String start(String application, int instances) {
+        String file = "prod/" + application + "/app.properties";
+        attune.ok("status=200\nbanner=welcome\nfeature=true\n", "put", file, "-f", "-", "--strategy", "immediate");
+        AtomicInteger reports = new AtomicInteger();
+        for (int i = 1; i <= instances; i++) {
+            String name = application + "/i" + i;
+            Config config = client.config(InstanceSpec.of("i" + i, "prod", application));
+            BoundRecord<Shop> shop = config.bind("", Shop.class);
+            config.signals().source(report -> {
+                if (shop.get().status != 200) harmed.add(name);
+                report.accept(measure("count", shop.get().status, 100));
+                report.accept(measure("sum", shop.get().status, 2));
+                reports.incrementAndGet();
+            });
+        }
+        await().atMost(Duration.ofMinutes(1)).until(() -> reports.get() >= HISTORY_REPORTS * instances);
+        return file;
+    }
+
+    private static Measurement measure(String suffix, int status, double increase) {
+        return Measurement.now(
+                "http_server_requests_seconds_" + suffix,
+                Map.of("uri", "/", "status", Integer.toString(status)),
+                new Measurement.Increase(increase));
+    }
+
+    record Shop(int status, String banner, boolean feature) {}
+
+    private String ok(String command) {
+        return attune.ok("", command.split(" "));
+    }
+}

@@ -17,6 +17,9 @@ public final class PollingInstances {
     private final long expiryNanos;
     private final Map<InstanceSpec, Polling> all = new ConcurrentHashMap<>();
 
+    // The instance that sent the latest read, by its spec without the labels that polls omit.
+    private final Map<InstanceSpec, InstanceSpec> readers = new ConcurrentHashMap<>();
+
     private record Polling(ListedInstance listed, long polledNanos) {}
 
     /** @param expiry the expiry time of an entry; longer than the polling interval of the protocol */
@@ -36,6 +39,26 @@ public final class PollingInstances {
         return polling.listed;
     }
 
+    /**
+     * Records a read by a client that omits labels from its polls, and returns the instance.
+     *
+     * @param inPolls the client as its polls describe it
+     */
+    public ListedInstance recordRead(Principal caller, InstanceSpec spec, InstanceSpec inPolls) {
+        ListedInstance listed = recordPoll(caller, spec);
+        if (listed.isListed() && readers.put(inPolls, spec) == null && !spec.equals(inPolls)) {
+            // A poll that came before the first read was listed without the labels.
+            Polling unlabeled = all.remove(inPolls);
+            if (unlabeled != null) unlabeled.listed.left();
+        }
+        return listed;
+    }
+
+    /** Returns the instance that a poll comes from, with the labels of its latest {@linkplain #recordRead read}. */
+    public InstanceSpec addOmittedLabels(InstanceSpec inPolls) {
+        return readers.getOrDefault(inPolls, inPolls);
+    }
+
     /** Returns an instance that does not expire. The caller must call {@link ListedInstance#left}. */
     public ListedInstance create(Principal caller, InstanceSpec spec) {
         return new ListedInstance(registry, memory, caller, spec);
@@ -49,5 +72,6 @@ public final class PollingInstances {
                 polling.listed.left();
                 return null;
             });
+        readers.values().removeIf(spec -> !all.containsKey(spec));
     }
 }

@@ -15,7 +15,10 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.session.ClientFrame;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.AccessKeys;
 import dev.attune.services.auth.TokenService;
@@ -54,8 +57,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -71,6 +76,9 @@ public final class RunningFacade implements AutoCloseable {
     public final LiveStreams streams = new LiveStreams();
     public final FileServices files;
     public final SettingsService fileSettings;
+    /** The clients that the list of instances would show. */
+    public final List<InstanceSpec> listed = new CopyOnWriteArrayList<>();
+
     private final Vertx vertx = Vertx.vertx();
     private final ExecutorService workers = Executors.newCachedThreadPool();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -111,7 +119,7 @@ public final class RunningFacade implements AutoCloseable {
                 new ChangeService(new KeyspaceClient(keyspace), files.pipeline(), rollouts.service(), audit, clock),
                 fileSettings,
                 new SharedSubscriptions(keyspace, workers, secrets),
-                InstanceRegistry.NONE,
+                this::listInstance,
                 new Services.LocalNode(
                         vertx, streams, () -> leaderKnown, this::viewCluster, keyspace::compatibilityLevel, workers));
         for (Map.Entry<Integer, RouteTable> each :
@@ -125,6 +133,22 @@ public final class RunningFacade implements AutoCloseable {
                             .join());
         }
         client = RestClient.ofPort(port(0)).withHttp2();
+    }
+
+    private InstanceRegistry.Entry listInstance(Principal caller, InstanceSpec spec, Set<String> files, boolean votes) {
+        listed.add(spec);
+        return new InstanceRegistry.Entry() {
+            @Override
+            public void offered(ConfigUpdate update) {}
+
+            @Override
+            public void report(List<ClientFrame.FileState> states, List<String> readKeys) {}
+
+            @Override
+            public void left() {
+                listed.remove(spec);
+            }
+        };
     }
 
     /** Fills a share, including its reserve for small amounts, and returns the action that frees it. */

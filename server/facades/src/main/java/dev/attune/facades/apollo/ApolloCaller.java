@@ -39,6 +39,12 @@ record ApolloCaller(Principal caller, InstanceSpec instance) {
     /** The application and overlay in which a client looks for its namespaces first. */
     record Place(String application, String cluster) {}
 
+    /** Returns this client as its long polls describe it. */
+    ApolloCaller withoutLabel() {
+        Place place = new Place(instance.application(), instance.cluster());
+        return of(caller, instance.environment(), place, instance.dataCentre(), instance.ip(), "");
+    }
+
     /** Returns this client as an instance of another application, whose public files it reads. */
     InstanceSpec as(String application) {
         return new InstanceSpec(

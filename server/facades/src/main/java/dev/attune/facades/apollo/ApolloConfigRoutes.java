@@ -116,7 +116,10 @@ final class ApolloConfigRoutes implements Routes {
                     ErrorCode.NOT_FOUND,
                     "No release of namespace " + namespace + ", or your token does not have the right to see it."));
             served.updates().forEach((application, update) -> instances
-                    .recordPoll(client.caller(), client.as(application))
+                    .recordRead(
+                            client.caller(),
+                            client.as(application),
+                            client.withoutLabel().as(application))
                     .recordDelivery(update.files().get(0).file(), update));
             return served;
         });
@@ -171,7 +174,9 @@ final class ApolloConfigRoutes implements Routes {
         Map<String, Long> known = known(parameter(request, "notifications"));
         Set<String> files = new TreeSet<>();
         for (String each : known.keySet()) files.add(Namespaces.fileOf(each));
-        instances.recordPoll(client.caller(), client.instance()).addFiles(files);
+        instances
+                .recordPoll(client.caller(), instances.addOmittedLabels(client.instance()))
+                .addFiles(files);
         return request.whileConnected(NotificationPoll.start(polls, client, known), Map.of())
                 .thenApply(changed ->
                         changed.isEmpty() ? Reply.empty(304) : Reply.json(200, toNotifications(client, changed)));

@@ -80,7 +80,8 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     public void message(byte[] bytes) {
         NacosMessage notice = NacosMessage.read(GrpcMethod.parse(Payload.parser(), bytes), call::reserve);
         if (notice.kind().equals("ConnectionSetupRequest")) register(notice);
-        else if (notice.kind().equals("ConfigChangeNotifyResponse")) confirmed(notice.text("requestId"));
+        // The type of the response differs between the SDKs, and Nacos accepts any.
+        else confirmed(notice.text("requestId"));
     }
 
     private void register(NacosMessage notice) {

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ApolloHttpTest {
@@ -94,6 +96,29 @@ final class ApolloHttpTest {
         server.release("orders", "DB.properties", "a=2");
 
         assertThat(awaitNotification(parked)).isGreaterThan(known);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.1, poll blue poll, blue",
+        "10.0.0.2, blue poll, blue",
+        "10.0.0.3, none poll blue poll, none blue"
+    })
+    void clientWhosePollsOmitItsLabel_isListedOnce(String ip, String requests, String labels) throws Exception {
+        server.release("labeled", "application.properties", "a=1");
+        String notifications = "[{\"namespaceName\":\"application\",\"notificationId\":-1}]";
+        Map<String, String> paths = Map.of(
+                "poll", "/notifications/v2?" + RunningFacade.form("appId", "labeled", "notifications", notifications),
+                "blue", "/configs/labeled/default/application?label=blue",
+                "none", "/configs/labeled/default/application?label=");
+
+        for (String each : requests.split(" ", -1))
+            assertThat(server.call("GET", paths.get(each) + "&ip=" + ip, "")).startsWith("200");
+
+        assertThat(server.listed)
+                .filteredOn(instance -> instance.ip().equals(ip))
+                .map(instance -> instance.labels().getOrDefault("label", "none"))
+                .containsExactlyInAnyOrder(labels.split(" ", -1));
     }
 
     @Test

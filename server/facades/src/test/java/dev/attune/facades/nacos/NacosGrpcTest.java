@@ -193,6 +193,30 @@ final class NacosGrpcTest {
         assertThat(next()).startsWith("ConfigChangeNotifyRequest");
     }
 
+    /** The Go and Python clients reply with the response type of the naming service. */
+    @Test
+    @Tag("full")
+    void replyOfAnotherType_confirmsTheChange() throws Exception {
+        StreamObserver<Payload> stream = connect();
+        listen("");
+        publish("a=1");
+        String push = next();
+        String id = Json.tree(Bytes.utf8(push.substring(push.indexOf('{'))))
+                .path("requestId")
+                .asText();
+
+        stream.onNext(payload(
+                "NotifySubscriberResponse", Json.object().put("requestId", id).put("resultCode", 200)));
+
+        // This change stays unconfirmed, so its repetition shows that the first one would have been sent again too.
+        ConfigKey other = new ConfigKey("other.properties", "orders", "public");
+        ObjectNode body = Json.object().put("listen", true);
+        body.putArray("configListenContexts").add(names(other).put("md5", ""));
+        ask("ConfigBatchListenRequest", body);
+        nacos.release("orders", other.dataId(), "b=1");
+        for (int told = 0; told < 3; told++) assertThat(next()).contains(other.dataId());
+    }
+
     @Test
     @Tag("full")
     void clientThatConfirmsNothing_isGivenUp() throws Exception {

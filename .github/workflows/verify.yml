@@ -48,6 +48,42 @@ jobs:
           cache: maven
       - run: mvn spotless:check checkstyle:check package -Pstatic -Dattune.packages.skip
 
+  # What developers use on their laptops: the testkit, the launcher, a node and the CLI.
+  laptops:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - os: windows-latest
+            launcher: attune.cmd
+          - os: macos-latest
+            launcher: attune
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn package -pl dist,testing/testkit -am -Dattune.packages.skip -Dtest='TestServerTest,PrivatePathsTest' -Dattune.test.excludedGroups= -Dsurefire.failIfNoSpecifiedTests=false
+      - run: |
+          attune=dist/target/attune/bin/${{ matrix.launcher }}
+          "$attune" server > server.log 2>&1 &
+          curl --fail --silent --retry 60 --retry-delay 2 --retry-all-errors http://127.0.0.1:7420/readyz
+          "$attune" put prod/orders/application.properties --text discount=10
+          "$attune" token create orders --role reader --to orders.token
+          "$attune" get prod/orders/application.properties --token-file orders.token | grep discount=10
+          "$attune" cluster snapshot save backup
+      - if: failure()
+        run: cat server.log
+
   # A library's POM can add dependencies for newer JDKs, which the full run would never test.
   same-libraries:
     needs: verify

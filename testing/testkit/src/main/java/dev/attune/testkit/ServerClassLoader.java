@@ -5,6 +5,8 @@ import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +65,11 @@ final class ServerClassLoader extends URLClassLoader {
     private void closeJars() {
         try {
             close();
+            // Libraries that read a resource through its URL have opened its jar again, in the JDK's cache.
+            for (URL jar : getURLs())
+                ((JarURLConnection) URI.create("jar:" + jar + "!/").toURL().openConnection())
+                        .getJarFile()
+                        .close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,16 +2,12 @@ package dev.attune.e2e.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.e2e.manual.Page;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.OnlyInLongRun;
-import dev.attune.model.AttuneVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,16 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs("mvn")
 final class PackagedTestkitIT {
-    private static final String GUIDE = "docs/use/spring.md";
-    private static final Map<String, String> MODULES = Map.of(
-            "attune", ".",
-            "attune-model", "model",
-            "attune-client", "clients/java",
-            "attune-spring-boot-starter", "clients/spring-boot-starter",
-            "attune-testkit", "testing/testkit");
-    private static final String BOOT_TEST = "<dependency><groupId>org.springframework.boot</groupId>"
-            + "<artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>";
-
     @TempDir
     private Path directory;
 
@@ -58,40 +44,12 @@ final class PackagedTestkitIT {
     }
 
     private Path createProject(String boot, String webStarter) throws IOException {
-        Map<String, String> files =
-                new HashMap<>(Page.named("docs/start/getting-started.md").files());
-        files.putAll(Page.named(GUIDE).files());
+        Path shop = ShopProject.create(directory, pom -> pom.replaceFirst("<version>[^<]+", "<version>" + boot)
+                .replace("starter-web<", "starter-" + webStarter + "<"));
         for (String test : List.of("SliceTest.java", "WithoutServerTest.java"))
-            files.put("shop/src/test/java/shop/" + test, Files.readString(Path.of("src/test/testkit", test)));
-        for (Map.Entry<String, String> each : files.entrySet()) {
-            Path file = directory.resolve(each.getKey());
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, each.getValue());
-        }
-        Path pom = directory.resolve("shop/pom.xml");
-        String additions = BOOT_TEST + MavenProjects.readSnippet(GUIDE, "attune-testkit") + "</dependencies>"
-                + MavenProjects.declareRepository(createBundle());
-        Files.writeString(
-                pom,
-                Files.readString(pom)
-                        .replaceFirst("<version>[^<]+", "<version>" + boot)
-                        .replace("starter-web<", "starter-" + webStarter + "<")
-                        .replace("</dependencies>", additions));
-        return directory.resolve("shop");
-    }
-
-    /** Lays out the artifacts of this build like the Maven bundle, which would take minutes to build. */
-    private Path createBundle() throws IOException {
-        Path bundle = directory.resolve("bundle");
-        for (Map.Entry<String, String> each : MODULES.entrySet()) {
-            Path module = Page.root().resolve(each.getValue());
-            Path folder =
-                    Files.createDirectories(bundle.resolve("dev/attune/" + each.getKey() + "/" + AttuneVersion.TEXT));
-            String name = each.getKey() + "-" + AttuneVersion.TEXT;
-            Files.copy(module.resolve(".flattened-pom.xml"), folder.resolve(name + ".pom"));
-            if (!each.getKey().equals("attune"))
-                Files.copy(module.resolve("target/" + name + ".jar"), folder.resolve(name + ".jar"));
-        }
-        return bundle;
+            Files.copy(
+                    Path.of("src/test/testkit", test),
+                    shop.resolve("src/test/java/shop").resolve(test));
+        return shop;
     }
 }

@@ -6,6 +6,7 @@ import instances from "./zh/instances.json";
 import metrics from "./zh/metrics.json";
 import policies from "./zh/policies.json";
 import problems from "./zh/problems.json";
+import protection from "./zh/protection.json";
 import rollouts from "./zh/rollouts.json";
 import tuning from "./zh/tuning.json";
 
@@ -17,6 +18,7 @@ export const catalog: Catalog = {
   ...metrics,
   ...policies,
   ...problems,
+  ...protection,
   ...rollouts,
   ...tuning,
 };

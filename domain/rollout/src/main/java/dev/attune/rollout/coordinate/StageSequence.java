@@ -95,10 +95,7 @@ final class StageSequence {
         return switch (plan.undecided()) {
             case PAUSE -> new Transition.Move(record.withPaused(true, why), List.of(), false);
             case UNDO -> Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
-            case PROCEED ->
-                hasCanaryStopped() && rollout.listRemaining().stream().noneMatch(rollout::isCanary)
-                        ? Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis())
-                        : enterNext(VerdictRecord.describeUnjudged("the release", why));
+            case PROCEED -> enterNext(VerdictRecord.describeUnjudged("the release", why));
         };
     }
 

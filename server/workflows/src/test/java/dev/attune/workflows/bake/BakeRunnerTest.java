@@ -80,6 +80,18 @@ final class BakeRunnerTest {
     }
 
     @Test
+    void earlierWriteWithoutHistory_doesNotHideTheHarmOfALaterOne() {
+        leader.changeLeader();
+        leader.pass(20);
+        leader.set(BO, "other", "2");
+        leader.pass(200);
+        long write = leader.set(ADA, "status", "500");
+        leader.pass(90);
+
+        assertThat(leader.readResults(write)).singleElement().asString().startsWith("orders worse");
+    }
+
+    @Test
     void totalFailure_isNamedWithin90Seconds_untilItsUndoHasHelped() {
         long write = leader.set(ADA, "status", "500");
         leader.pass(90);

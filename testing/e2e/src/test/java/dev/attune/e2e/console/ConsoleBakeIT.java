@@ -13,6 +13,7 @@ import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +71,7 @@ class ConsoleBakeIT {
         }
     }
 
-    /** Each form keeps the settings of the other, and the automatic undo can be turned off again. */
+    /** Each form keeps the settings of the other, and the automatic undo and the protection can be turned off again. */
     private static void saveSettings(Browser browser, RestClient rest) {
         browser.fill("Bake time (seconds)", "600");
         browser.click("Undo a write automatically");
@@ -82,6 +83,15 @@ class ConsoleBakeIT {
         browser.click("Undo a write automatically");
         browser.press("Control+Enter");
         awaitSettings(rest, "30 600 false");
+        for (boolean protect : List.of(true, false)) {
+            browser.click("Test each write on one canary");
+            browser.press("Control+Enter");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> rest.json("GET", "/api/v1/envs/prod/settings", "")
+                                    .path("protect")
+                                    .asBoolean()
+                            == protect);
+        }
     }
 
     private static void awaitSettings(RestClient rest, String expected) {

@@ -13,6 +13,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.signal.Measurement;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,7 @@ final class ProtectedEnvironmentIT {
 
     // The instances that have answered with something else than 200, as APPLICATION/ID.
     private final Set<String> harmed = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger reports = new AtomicInteger();
     private final ServerCluster cluster;
     private final AttuneClient client;
     private final InProcessCli attune;
@@ -49,7 +51,10 @@ final class ProtectedEnvironmentIT {
                 .snapshotDirectory(null)
                 .signalInterval(Duration.ofMillis(STEP_MILLIS))
                 .build();
+        for (String each : List.of("redirecting", "shared", "repaired")) start(each, 3);
+        start("single", 1);
         ok("environment protect prod");
+        await().atMost(Duration.ofMinutes(1)).until(() -> reports.get() >= HISTORY_REPORTS);
     }
 
     @AfterAll
@@ -60,7 +65,7 @@ final class ProtectedEnvironmentIT {
 
     @Test
     void harmfulWrite_staysOnOneInstance_andGetsInWhenItsWriterInsists() {
-        String file = startBusy("redirecting");
+        String file = awaitBusy("redirecting");
 
         assertThat(attune.refused("", "set", file, "status", "302"))
                 .contains(STAGE, "was rolled back", "stopped on the canary redirecting/", "--strategy checked");
@@ -75,7 +80,7 @@ final class ProtectedEnvironmentIT {
 
     @Test
     void twoWriters_takeTurns_andOnlyTheHarmfulOneIsStopped() throws Exception {
-        String file = startBusy("shared");
+        String file = awaitBusy("shared");
         var harmless = attune.runUntilItSays(STAGE, "set", file, "banner", "hello");
         ProcessResult harmful = attune.run("", "set", file, "status", "500");
 
@@ -87,7 +92,7 @@ final class ProtectedEnvironmentIT {
 
     @Test
     void repairs_andWritesThatNobodyUses_haveNoStage() {
-        String file = startBusy("repaired");
+        String file = awaitBusy("repaired");
 
         assertThat(ok("set " + file + " feature false")).doesNotContain("canary");
         assertThat(ok("rollback " + file + " -y")).doesNotContain("canary");
@@ -101,8 +106,10 @@ final class ProtectedEnvironmentIT {
 
     @Test
     void singleInstance_getsOnlyTheBakeTime_whichUndoesHarm() {
-        String file = start("single", 1);
+        String file = toFile("single");
         awaitRule("single", "only the bake time: it has only one instance");
+        // Until its bake time ends, the first write would be a second suspect.
+        attune.run("", "history", "prod/single", "--wait");
 
         assertThat(ok("set " + file + " status 500")).contains("no canary: single has only one instance");
 
@@ -127,10 +134,9 @@ final class ProtectedEnvironmentIT {
         assertThat(ok("environment rules new")).doesNotContain("protection");
     }
 
-    private String startBusy(String application) {
-        String file = start(application, 3);
+    private String awaitBusy(String application) {
         awaitRule(application, "a canary and the bake time");
-        return file;
+        return toFile(application);
     }
 
     private void awaitRule(String application, String text) {
@@ -139,11 +145,12 @@ final class ProtectedEnvironmentIT {
                         assertThat(ok("application rules prod/" + application)).contains(text));
     }
 
-    /** Returns the address of the application's file. */
-    private String start(String application, int instances) {
-        String file = "prod/" + application + "/app.properties";
-        attune.ok("status=200\nbanner=welcome\nfeature=true\n", "put", file, "-f", "-", "--strategy", "immediate");
-        AtomicInteger reports = new AtomicInteger();
+    private static String toFile(String application) {
+        return "prod/" + application + "/app.properties";
+    }
+
+    private void start(String application, int instances) {
+        attune.ok("status=200\nbanner=welcome\nfeature=true\n", "put", toFile(application), "-f", "-");
         for (int i = 1; i <= instances; i++) {
             String name = application + "/i" + i;
             Config config = client.config(InstanceSpec.of("i" + i, "prod", application));
@@ -152,11 +159,9 @@ final class ProtectedEnvironmentIT {
                 if (shop.get().status != 200) harmed.add(name);
                 report.accept(measure("count", shop.get().status, 100));
                 report.accept(measure("sum", shop.get().status, 2));
-                reports.incrementAndGet();
+                if (instances == 1) reports.incrementAndGet();
             });
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> reports.get() >= HISTORY_REPORTS * instances);
-        return file;
     }
 
     private static Measurement measure(String suffix, int status, double increase) {

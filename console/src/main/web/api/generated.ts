@@ -820,6 +820,7 @@ export interface components {
         DriftResponse: {
             files: components["schemas"]["FileDrift"][];
             codedWarnings?: components["schemas"]["CodedWarning"][];
+            notes?: string[];
         };
         DryRunRequest: {
             from?: string | null;

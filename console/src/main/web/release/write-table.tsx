@@ -139,6 +139,12 @@ function WriteDetails({ write, mixed }: { write: Write; mixed?: boolean }) {
         <FileEdit environment={environment} edit={file} mixed={mixed} />
       ))}
       {moreFiles && <small class="block">{t.andMore(moreFiles)}</small>}
+      {message
+        .split("\n")
+        .filter((line) => line.startsWith("Overwrites the manual edit of "))
+        .map((line) => (
+          <small class="block">{localize(line)}</small>
+        ))}
       {reason && <small class="block">{localize(reason)}</small>}
       {write.bake && <BakeResults results={write.bake} owner={files[0]?.application} />}
       {write.undone && (

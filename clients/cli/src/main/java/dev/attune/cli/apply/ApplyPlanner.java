@@ -295,6 +295,7 @@ public final class ApplyPlanner {
                     codedByMessage.put(each.message(), each);
                     if (each.code().equals(WarningCode.REFERENCE_STALE.word())) warnings.add(each);
                 }
+                notes.addAll(ApiValues.orEmpty(response.notes()));
                 Iterator<FileDrift> drifts = response.files().iterator();
                 for (DesiredFile each : part) {
                     FileDrift drift = drifts.next();

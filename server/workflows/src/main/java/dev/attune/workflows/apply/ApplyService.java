@@ -157,15 +157,16 @@ public final class ApplyService {
         FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
         preparer.findObsoleteRollouts(request.files());
         List<CodedWarning> warnings = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         List<FileDrift> files = request.files().stream()
                 .map(desired -> {
                     Coordinate file = source.file(desired.path());
-                    return compareFile(preparer, file, desired, diffBytes, warnings)
+                    return compareFile(preparer, file, desired, diffBytes, warnings, notes)
                             .withRollouts(preparer.describeRollouts(file));
                 })
                 .toList();
         warnings.addAll(RequestWarnings.drain());
-        return new DriftResponse(files, ApiValues.emptyToNull(warnings));
+        return new DriftResponse(files, ApiValues.emptyToNull(warnings), ApiValues.emptyToNull(notes));
     }
 
     private FileDrift compareFile(
@@ -173,9 +174,11 @@ public final class ApplyService {
             Coordinate address,
             DesiredFile desired,
             AtomicLong diffBytes,
-            List<CodedWarning> warnings) {
+            List<CodedWarning> warnings,
+            List<String> notes) {
         try {
             PreparedFile file = preparer.prepare(desired);
+            notes.addAll(ManualEdits.find(store, file).notes());
             if (!file.needsRelease())
                 file = preparer.findObsolete(address).stream()
                         .findFirst()
@@ -315,7 +318,7 @@ public final class ApplyService {
             if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
             preparer.endProtection(each);
             if (each.changesOnlyCiphers())
-                write(each.planOwnership(source, caller).stream().toList());
+                write(each.planOwnership(source, caller, null).stream().toList());
             // A change declares its values when it is released.
             if (!each.needsRelease() || submitted.result().state().equals(ChangeState.RELEASED.name()))
                 declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
@@ -378,9 +381,9 @@ public final class ApplyService {
         Optional<KeyValue> found = store.one(ManagedFile.key(file), ReadLevel.STALE);
         ManagedFile stored = ManagedFile.decode(found.orElse(null));
         if (origin.isPresent())
-            return List.of(
-                    new ManagedFile(source.name(), origin.get(), stored.author(), stored.secrets(), stored.ciphers())
-                            .put(file));
+            return List.of(new ManagedFile(
+                            source.name(), origin.get(), stored.author(), stored.secrets(), stored.ciphers(), null)
+                    .put(file));
         return stored.source().equals(source.name()) ? List.of(Operation.Delete.of(ManagedFile.key(file))) : List.of();
     }
 

@@ -20,17 +20,26 @@ import org.jspecify.annotations.Nullable;
  * @param author who applied the file last
  * @param secrets the fingerprints of the ciphertexts whose plaintext that author supplied
  * @param ciphers the fingerprints of the source's {@link ForeignCiphers}; null for none
+ * @param submission null if the source had the current content when this record was written
  */
 record ManagedFile(
         String source,
         String origin,
         String author,
         List<String> secrets,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> ciphers) {
-    static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null);
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> ciphers,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Submission submission) {
+    static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null, null);
 
     private static final String FOLDER = "apply/file/";
     private static final int ORIGIN_LENGTH_MAX = 1_024;
+
+    /**
+     * The source's newest change of the file, which may never be released. It tells the source's releases from {@link ManualEdits}.
+     *
+     * @param applied the source's last release before that change; 0 for none
+     */
+    record Submission(String change, long applied) {}
 
     ManagedFile {
         if (origin.length() > ORIGIN_LENGTH_MAX)

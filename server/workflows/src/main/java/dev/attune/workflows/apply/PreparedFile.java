@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A desired file with encrypted secrets, together with what is stored.
@@ -107,13 +108,14 @@ record PreparedFile(
     }
 
     /** Returns the write that lets a source manage the file; empty for a deletion. */
-    Optional<Operation> planOwnership(SourceRef owner, Principal author) {
+    Optional<Operation> planOwnership(SourceRef owner, Principal author, ManagedFile.@Nullable Submission submission) {
         return Optional.ofNullable(desired.origin()).map(origin -> new ManagedFile(
                         owner.name(),
                         origin,
                         author.name(),
                         secrets.findSupplied(content, current),
-                        secrets.ciphers().fingerprints())
+                        secrets.ciphers().fingerprints(),
+                        submission)
                 .put(file));
     }
 

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the changes of a source and tracks them, so that a repeated run finds a waiting change. Thread-safe; blocks. */
@@ -69,8 +70,7 @@ final class SourceChanges {
                 .flatMap(Optional::stream)
                 .filter(each -> !(reviewed && wasApprovedWithoutReview(each)))
                 .max(Comparator.comparingLong(Change::createdMillis))
-                .orElseGet(() -> create(
-                        caller, source, prefix, addWarnings(message, files), files, rollout, listAuthors(request)));
+                .orElseGet(() -> create(caller, source, prefix, message, files, rollout, listAuthors(request)));
         Change change = newest.state() == ChangeState.DRAFT
                 ? changes.submit(caller, source.environment(), newest.id())
                 : newest;
@@ -103,10 +103,12 @@ final class SourceChanges {
     }
 
     /** Reviewers must see what the diff does not show. */
-    private static String addWarnings(String message, List<PreparedFile> files) {
-        String warnings = files.stream()
-                .flatMap(each -> each.listWarnings().stream()
-                        .map(warning -> warning.about(each.desired().path()).message()))
+    private static String addWarnings(String message, List<PreparedFile> files, List<ManualEdits.Found> edits) {
+        String warnings = Stream.concat(
+                        files.stream().flatMap(each -> each.listWarnings().stream()
+                                .map(warning ->
+                                        warning.about(each.desired().path()).message())),
+                        edits.stream().flatMap(each -> each.notes().stream()))
                 .collect(Collectors.joining("\n"));
         return warnings.isEmpty()
                 ? message
@@ -144,19 +146,41 @@ final class SourceChanges {
             List<PreparedFile> files,
             @Nullable StartRolloutRequest rollout,
             List<String> authors) {
-        List<Operation> records = new ArrayList<>();
-        files.forEach(each -> each.planOwnership(source, caller).ifPresent(records::add));
+        List<ManualEdits.Found> edits =
+                files.stream().map(each -> ManualEdits.find(store, each)).toList();
         List<ChangeService.Text> texts = files.stream()
                 .map(each -> new ChangeService.Text(
                         each.toEdit(), each.content(), each.secrets().supplied()))
                 .toList();
         // Checked first, so that a refusal leaves no draft behind.
-        ListLimit.requireRoom(store, records);
+        ListLimit.requireRoom(store, planOwnership(caller, source, files, edits, ""));
         Change change = changes.createWithCoauthors(
-                caller, source.environment(), new ChangeRequest(message, null, rollout, null, null), texts, authors);
+                caller,
+                source.environment(),
+                new ChangeRequest(addWarnings(message, files, edits), null, rollout, null, null),
+                texts,
+                authors);
+        List<Operation> records = planOwnership(caller, source, files, edits, change.id());
         records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
         store.run(new Operation.Txn(List.of(), records, List.of()));
         return change;
+    }
+
+    private static List<Operation> planOwnership(
+            Principal caller,
+            SourceRef source,
+            List<PreparedFile> files,
+            List<ManualEdits.Found> edits,
+            String change) {
+        List<Operation> records = new ArrayList<>();
+        for (int i = 0; i < files.size(); i++)
+            files.get(i)
+                    .planOwnership(
+                            source,
+                            caller,
+                            new ManagedFile.Submission(change, edits.get(i).applied()))
+                    .ifPresent(records::add);
+        return records;
     }
 
     /** Returns the tracked changes that the caller may edit. */

@@ -1,6 +1,7 @@
 package dev.attune.cli.command.files;
 
 import dev.attune.api.ApiValues;
+import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.BakeInfo;
 import dev.attune.api.overview.HistoryPage;
@@ -67,6 +68,10 @@ final class HistoryText {
             if (file.keys() == null) lines.add("    (the changed keys are not known)");
         }
         if (write.moreFiles() != null) lines.add("  and " + write.moreFiles() + " more");
+        write.message()
+                .lines()
+                .filter(each -> each.startsWith(DriftResponse.OVERWRITES))
+                .forEach(each -> lines.add("  " + TimeFormatter.localizeMessage(each)));
         if (result.importers() != null)
             lines.add("  imported by " + describeImporters(result.importers(), result.moreImporters() != null));
         if (result.delivery() != null) lines.add("  " + result.delivery());

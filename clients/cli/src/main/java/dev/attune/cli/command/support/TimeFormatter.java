@@ -18,7 +18,7 @@ public final class TimeFormatter {
     // A tuning decision starts with its time, its policy and the policy's version.
     private static final Pattern IN_MESSAGE = Pattern.compile(
             "(?<=Roll back to |frozen until |freeze until |approved for |token expired at |data only since )" + UTC_TIME
-                    + "|" + UTC_TIME + "(?= \\S+ r\\d+-\\p{XDigit}+ )");
+                    + "|(?<=, written by .{1,256} at )" + UTC_TIME + "|" + UTC_TIME + "(?= \\S+ r\\d+-\\p{XDigit}+ )");
 
     private TimeFormatter() {}
 

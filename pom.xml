@@ -91,6 +91,7 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.1.2</spring-boot4.version>
     <druid.version>1.2.27</druid.version>
+    <dynamic-datasource.version>4.3.1</dynamic-datasource.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <spring-cloud-context.version>4.3.3</spring-cloud-context.version>
     <spring-cloud-context5.version>5.0.3</spring-cloud-context5.version>

@@ -48,6 +48,9 @@
     <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-spring-boot4</artifactId><version>${resilience4j.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.alibaba</groupId><artifactId>druid</artifactId><version>${druid.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.baomidou</groupId><artifactId>dynamic-datasource-spring-boot-common</artifactId><version>${dynamic-datasource.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-aop</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
   </dependencies>

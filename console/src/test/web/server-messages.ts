@@ -2,6 +2,7 @@ import { deepEqual, equal } from "node:assert/strict";
 import { test } from "node:test";
 import { preferences } from "../../main/web/state/preferences";
 import { loadServerMessages, localize } from "../../main/web/i18n/server";
+import { zh } from "../../main/web/i18n/zh";
 import { catalog, toChinese } from "../../main/web/i18n/server/zh";
 
 test("every template is recognized and keeps all its arguments", () => {
@@ -14,6 +15,11 @@ test("every template is recognized and keeps all its arguments", () => {
       return translated === message || !values.every((value) => translated.includes(value));
     });
   deepEqual(wrong, []);
+});
+
+test("only a live key is said to be in effect", () => {
+  const texts = [JSON.stringify(zh), zh.releaseOn(1, 2, 2), ...Object.values(catalog)];
+  equal(texts.join().match(/已生效|已在[^，；]*上生效/g)?.length, 1);
 });
 
 test("messages that are composed of others are translated in all parts", () => {

@@ -8,7 +8,7 @@ export interface Column<Row> {
   /** If no column has a title, the table has no header. */
   title?: string;
   /** `text` wraps anywhere, `narrow` never wraps, `soft` is secondary text, and `actions` holds buttons. */
-  kind?: "text" | "narrow" | "soft" | "narrow soft" | "text soft" | "actions";
+  kind?: "text" | "narrow" | "soft" | "narrow soft" | "text soft" | "text subject" | "actions";
   /** Whether a dense table still repeats this title on a phone. */
   labeled?: boolean;
   cell: (row: Row) => ComponentChildren;

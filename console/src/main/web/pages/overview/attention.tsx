@@ -23,6 +23,8 @@ import { policyStatus } from "../policies/status";
 import { describeProgress } from "../rollout/stages";
 import type { Inventory } from "./inventory";
 
+const NAMES_MAX = 3;
+
 interface Item {
   status: Status;
   env: string;
@@ -74,7 +76,7 @@ export function Attention({ estate, inventory, mayBeClear }: Props) {
         columns={[
           { kind: "narrow", cell: ({ status }) => <Pill {...status} /> },
           { kind: "narrow", cell: ({ env }) => <EnvironmentName name={env} /> },
-          { kind: "text", cell: ({ subject }) => <strong>{subject}</strong> },
+          { kind: "text subject", cell: ({ subject }) => <strong>{subject}</strong> },
           { kind: "text soft", cell: ({ detail }) => detail },
           { kind: "narrow soft", cell: ({ time }) => time && <Ago at={time} /> },
           {
@@ -85,6 +87,11 @@ export function Attention({ estate, inventory, mayBeClear }: Props) {
       />
     </Card>
   );
+}
+
+function listFirst(names: string[]): string {
+  const shown = names.slice(0, NAMES_MAX).join(", ");
+  return names.length > NAMES_MAX ? `${shown} ${t.andMore(names.length - NAMES_MAX)}` : shown;
 }
 
 function AllClear() {
@@ -178,7 +185,7 @@ function listFaults({ crashes = [], unsetSecrets = [] }: Estate): Item[] {
       status: { tone: "warning", label: t.secretNotSet },
       env: location.environment,
       subject: fileLabel(location),
-      detail: keys.join(", "),
+      detail: listFirst(keys),
       action: t.edit,
       to: at.file(location, { key: keys[0] }),
     })),
@@ -218,7 +225,7 @@ function listRestarts({ env, restarts }: Inventory): Item[] {
       status: { tone: "warning", label: t.keyEffect.restart_required },
       env,
       subject: app,
-      detail: `${restarts.after ? "≥ " : ""}${t.instanceCount(instances.length)}: ${[...new Set(keys)].join(", ")}`,
+      detail: `${restarts.after ? "≥ " : ""}${t.instanceCount(instances.length)}: ${listFirst([...new Set(keys)])}`,
       action: t.instances,
       to: withQuery(at.application(env, app), { tab: "instances", effect: "restart_required" }),
     };
@@ -230,7 +237,7 @@ function listCanaries({ env, canaries }: Inventory): Item[] {
     status: { tone: "active", label: t.canaryRules },
     env,
     subject: fileLabel(file),
-    detail: t.canariesDiffer(rules.join(", ")),
+    detail: t.canariesDiffer(listFirst(rules)),
     action: t.open,
     to: at.file(locate(env, file), { tab: "gray" }),
   }));

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.endpoint.Show;
+import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -397,7 +400,8 @@ final class DryRunForecastTest {
                             .outcome())
                     .isEqualTo("unchecked");
             // The release is valid. Only the part without the new placeholder is not.
-            assertThat(vote("unsafe", "{renamed: hi, greeting: '${renamed}'}").outcome())
+            assertThat(vote("unsafe", "{renamed: hi, greeting: '${renamed}${java.home}'}")
+                            .outcome())
                     .isEqualTo("unchecked");
             assertThat(context.getBean(Checkout.class).factor).isEqualTo(2);
         }
@@ -446,7 +450,7 @@ final class DryRunForecastTest {
     @Test
     void keyThatOnlyANewPlaceholderReads_getsNoWarning() throws Exception {
         try (ConfigurableApplicationContext context = run("referenced", "greeting: hi")) {
-            assertThat(describe(vote("referenced", "{zone: z1, zo: z2, greeting: '${zone}'}")))
+            assertThat(describe(vote("referenced", "{zone: z1, zo: z2, greeting: '${zone}${java.home}'}")))
                     .contains("zone unknown", "zo not_read! ");
             assertThat(context.getBean(Checkout.class).greeting).isEqualTo("hi");
         }
@@ -508,6 +512,95 @@ final class DryRunForecastTest {
                 .findFirst()
                 .orElseThrow()
                 .detail();
+    }
+
+    @ConfigurationProperties("sse")
+    record Events(String path, int timeout) {}
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty("sse.enabled")
+    @EnableConfigurationProperties(Events.class)
+    static class EventsFeature {}
+
+    @Test
+    void settingsOfAFeature_waitForItsSwitch_unlessTheyAreMisspelled() throws Exception {
+        server.put(Started.ENVIRONMENT, "switch", FILE, "sse.enabled: false");
+        try (var context = Started.app(
+                server, "switch", Application.class, "spring.main.sources=" + EventsFeature.class.getName())) {
+            assertThat(describe(vote("switch", "sse: {enabled: false, path: /a}")))
+                    .containsExactly("sse.path not_read! ");
+            assertThat(describe(
+                            vote("switch", "{sse: {enabled: true, path: /a, timeuot: 1, server.port: 1}, other: 1}")))
+                    .containsExactlyInAnyOrder(
+                            "sse.enabled restart_required",
+                            "sse.path restart_required",
+                            "sse.server.port restart_required",
+                            "sse.timeuot not_read! did you mean sse.timeout?",
+                            "other not_read! ");
+
+            Started.release(server, context, "sse.enabled: true");
+            Started.release(server, context, "sse: {enabled: true, path: /b}");
+            assertThat(Started.awaitStatus(context, "sse.path", KeyStatus.Effect.RESTART_REQUIRED))
+                    .contains("sse.enabled");
+        }
+    }
+
+    @Test
+    void removalOfALogLevelOrAWholeMapEntry_isNoWarning() throws Exception {
+        String text = "{logging.level.com.shop: debug, shop: {page-size: 1, labels.a.b: x, regions.eu.endpoint: e}}";
+        try (var context = run("entries", text)) {
+            assertThat(describe(vote("entries", "shop.page-size: 1")))
+                    .containsExactly(
+                            "logging.level.com.shop live", "shop.labels.a.b live", "shop.regions.eu.endpoint live");
+            assertThat(describe(vote("entries", "shop.regions.eu.endpiont: e")))
+                    .filteredOn(each -> each.contains(ChangeForecast.REMOVED_BUT_READ))
+                    .hasSize(2);
+            assertThat(context.getBean(Shop.class).labels).hasSize(1);
+        }
+    }
+
+    @Test
+    void referenceToAPlainKey_isChecked_butNoneThatCanRevealASecret() throws Exception {
+        String base =
+                """
+                {word: lots, via: '${host.token}', pinned: 2, dollar: $, greeting: hi}
+                ---
+                {spring.config.activate.on-profile: blue, db-password: '{secret}hunter3'}
+                """;
+        server.put(Started.ENVIRONMENT, "plain", FILE, base);
+        try (var context = Started.app(
+                server,
+                "plain",
+                Application.class,
+                "host.token=hunter2",
+                "pinned=hunter4",
+                "spring.profiles.active=blue")) {
+            String stored = Objects.requireNonNull(
+                            context.getBean(Config.class).snapshot().files().get(FILE))
+                    .text()
+                    .toUtf8();
+            assertThat(describe(vote("plain", stored.replace("hi}", "'${word} of ${spring.application.name}'}"))))
+                    .containsExactly("greeting live");
+            assertThat(vote("plain", stored.replace("hi}", "hi, discount: '${word}'}"))
+                            .summary())
+                    .contains("rejected", "lots");
+            for (String value :
+                    List.of("${via}", "${pinned}", "${db-password}", "${dbpassword}", "${dollar}{host.token}"))
+                assertThat(describe(vote("plain", stored.replace("hi}", "hi, discount: '" + value + "'}"))))
+                        .as(value)
+                        .containsExactly("discount unchecked! a dry run resolves no new placeholder");
+        }
+    }
+
+    @Test
+    void lookupInTheEnvironment_makesALiveKeyUnknown_unlessActuatorMadeIt() throws Exception {
+        try (var context = run("lookup", "{discount: 1, greeting: a}")) {
+            new EnvironmentEndpoint(context.getEnvironment(), List.of(), Show.NEVER).environment(null);
+            assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("a");
+
+            assertThat(describe(vote("lookup", "{discount: 2, greeting: b}")))
+                    .containsExactly("discount live", "greeting unknown");
+        }
     }
 
     static class Monitor {

@@ -30,10 +30,13 @@ public final class NearestKey {
 
     private final String key;
     private final List<String> segments;
+    private final boolean hasKnownRoot;
 
-    private NearestKey(String key) {
+    private NearestKey(String key, Collection<String> known) {
         this.key = key;
         this.segments = splitSegments(key);
+        String root = key.substring(0, key.indexOf('.') + 1);
+        this.hasKnownRoot = known.stream().anyMatch(each -> each.startsWith(root));
     }
 
     /** Returns the words that suggest the nearest of the known keys; empty if none is near. Of equally near keys, the first wins. */
@@ -45,7 +48,7 @@ public final class NearestKey {
 
     /** Returns the nearest of the known keys, if any is near. */
     public static Optional<String> find(String unknown, Collection<String> known) {
-        NearestKey search = new NearestKey(LAST_INDEX.matcher(unknown).replaceFirst(""));
+        NearestKey search = new NearestKey(LAST_INDEX.matcher(unknown).replaceFirst(""), known);
         String nearest = "";
         int least = UNRELATED;
         for (String each : known) {
@@ -74,7 +77,9 @@ public final class NearestKey {
         if (head + tail == shared) {
             // Any feature has a key "enabled", so that name alone shows no relation.
             boolean oneLevelOff = tail > 0 && shared > 1 && Math.abs(segments.size() - other.size()) == 1;
-            return oneLevelOff && !key.endsWith(".enabled") ? MISPLACED : UNRELATED;
+            // A library that is not installed has its own server.port.
+            boolean foreign = head == 0 && segments.size() > other.size() && !hasKnownRoot;
+            return oneLevelOff && !foreign && !key.endsWith(".enabled") ? MISPLACED : UNRELATED;
         }
         int length = Math.max(mine.length(), theirs.length());
         int allowed = length >= TWO_TYPOS_LENGTH_MIN ? 2 : 1;

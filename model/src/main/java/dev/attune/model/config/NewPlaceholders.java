@@ -23,15 +23,17 @@ public final class NewPlaceholders {
 
     /**
      * Returns the keys to which a placeholder would bring a value that they do not get yet. That excludes a value that moves within
-     * its list, another default, and a name that is not set.
+     * its list, another default, a name that is not set, and a value that refers only to plain keys.
      *
      * @param before keys and their unresolved values
      * @param isSet tests whether the instance has a value of this name
+     * @param isUnsafe tests whether that value may be a secret; see {@link PlainKeys}
      */
     public static Set<String> find(
             Collection<Map.Entry<String, String>> before,
             Collection<Map.Entry<String, String>> after,
-            Predicate<String> isSet) {
+            Predicate<String> isSet,
+            Predicate<String> isUnsafe) {
         Set<List<String>> known = new LinkedHashSet<>();
         for (Map.Entry<String, String> each : before)
             if (!Placeholders.isPlain(each.getValue())) known.add(normalize(each));
@@ -39,8 +41,17 @@ public final class NewPlaceholders {
         for (Map.Entry<String, String> each : after)
             if (!Placeholders.isPlain(each.getValue())
                     && !known.contains(normalize(each))
-                    && mayResolve(each.getValue(), isSet)) found.add(each.getKey());
+                    && mayResolve(each.getValue(), isSet)
+                    && (mayResolve(each.getValue(), isSet.and(isUnsafe)) || lacksName(each.getValue(), isSet)))
+                found.add(each.getKey());
         return found;
+    }
+
+    /** A misspelled name stays in the value as text, which no check would reject. */
+    private static boolean lacksName(String value, Predicate<String> isSet) {
+        return SIMPLE.matcher(value)
+                .results()
+                .anyMatch(each -> each.group(1).equals(each.group(2)) && !isSet.test(each.group(2)));
     }
 
     private static List<String> normalize(Map.Entry<String, String> entry) {
@@ -52,10 +63,15 @@ public final class NewPlaceholders {
 
     /** In nested placeholders, a default can become a name. */
     private static boolean isSimple(String value) {
-        return Placeholders.isPlain(SIMPLE.matcher(value).replaceAll(""));
+        return Placeholders.isPlain(removeSimple(value));
     }
 
-    private static boolean mayResolve(String value, Predicate<String> isSet) {
+    /** Returns a value without the placeholders that have only a name and a default. */
+    static String removeSimple(String value) {
+        return SIMPLE.matcher(value).replaceAll("");
+    }
+
+    static boolean mayResolve(String value, Predicate<String> isSet) {
         return !isSimple(value)
                 || SIMPLE.matcher(value)
                         .results()

@@ -29,6 +29,7 @@ class NearestKeyTest {
         "sever.threads.max,server.threads.max",
         "server.max-threads,server.threads.max",
         "host[1],hosts",
+        "shop.db.password,db.password",
         "job.access.token,job.accessToken"
     })
     void mistake_getsTheIntendedKey(String written, String intended) {
@@ -42,6 +43,7 @@ class NearestKeyTest {
                 "db.user",
                 "server.threads.mode",
                 "mail.password",
+                "retry.db.password",
                 "shop.cart.enabled",
                 "token:hunter",
                 "",

@@ -2,6 +2,7 @@ package dev.attune.model.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,8 @@ final class NewPlaceholdersTest {
         "routes[0].uri, ${SECRET:http://b}, false",
         "size, /v2/${segment}, false",
         "nested, ${${A:b}}, false",
+        "size, ${plain}/${unset:a}, false",
+        "size, ${plain}/${plian}, true",
         "routes[0].order, ${SECRET:a}, true",
         "routes[0].uri, ^${SECRET:a}, true",
         "nested, ${${A:SECRET}}, true",
@@ -24,7 +27,11 @@ final class NewPlaceholdersTest {
         Map<String, String> before =
                 Map.of("routes[0].uri", "${SECRET:a}", "nested", "${${A:b}}", "store", "${sm://a}");
 
-        assertThat(NewPlaceholders.find(before.entrySet(), Map.of(key, value).entrySet(), "SECRET"::equals))
+        assertThat(NewPlaceholders.find(
+                        before.entrySet(),
+                        Map.of(key, value).entrySet(),
+                        List.of("SECRET", "plain")::contains,
+                        "SECRET"::equals))
                 .hasSize(isNew ? 1 : 0);
     }
 }

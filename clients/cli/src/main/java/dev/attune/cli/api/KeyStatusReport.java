@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +91,13 @@ public final class KeyStatusReport {
         return lines;
     }
 
+    /** Returns the statuses of a release's keys in the other applications that have voted on it. */
+    public List<String> describeImporters(Coordinate file, OutcomeResponse own) {
+        if (votes <= own.instances()) return List.of();
+        return tryReading(() -> ImporterStatuses.describe(client, file, own.release()))
+                .orElse(List.of());
+    }
+
     /** Returns one line for each effect, with the keys that have it, and then the warnings. */
     public static List<String> describeEffects(OutcomeResponse outcome) {
         List<OutcomeResponse.Key> warned = outcome.keys().stream()
@@ -135,8 +143,12 @@ public final class KeyStatusReport {
     }
 
     private <T extends Record> Optional<T> find(ApiPath path, Class<T> type) {
+        return tryReading(() -> client.get(path, type).body());
+    }
+
+    private <T> Optional<T> tryReading(Supplier<T> request) {
         try {
-            return Optional.of(client.get(path, type).body());
+            return Optional.of(request.get());
         } catch (AttuneException e) {
             // The write has succeeded. The node may be older, or the token may not read its outcome.
             if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.PERMISSION_DENIED)

@@ -10,7 +10,9 @@ import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.NewPlaceholders;
 import dev.attune.model.config.Placeholders;
+import dev.attune.model.config.PlainKeys;
 import dev.attune.model.session.UpdateHeader;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -211,20 +213,43 @@ public final class ConfigSnapshot {
 
     /** See {@link NewPlaceholders#find}. */
     Set<String> listNewPlaceholders(ConfigSnapshot earlier) {
+        List<Map.Entry<String, String>> written = new ArrayList<>(listWritten());
+        written.addAll(earlier.listWritten());
+        PlainKeys plain = new PlainKeys(written, this::isSetByHost);
         Set<String> found = new TreeSet<>();
         for (String name : files.keySet())
             found.addAll(NewPlaceholders.find(
                     HeldBack.keysOf(earlier.findUnresolved(name)).entrySet(),
                     HeldBack.keysOf(findUnresolved(name)).entrySet(),
-                    key -> isSet(key) || earlier.isSet(key)));
+                    key -> isSet(key) || earlier.isSet(key),
+                    plain::mayRevealSecret));
         return found;
     }
 
+    /** Returns the keys of all files as they were released, with their secrets encrypted. */
+    private List<Map.Entry<String, String>> listWritten() {
+        List<Map.Entry<String, String>> written = new ArrayList<>();
+        for (FileContent file : files.values()) {
+            List<FileContent> sources = new ArrayList<>(List.of(file));
+            for (KeptKeys kept : keptKeys(file.file())) if (kept.source() != null) sources.add(kept.source());
+            for (FileContent source : sources) {
+                if (source.layers().isEmpty())
+                    HeldBack.keysOf(source)
+                            .keySet()
+                            .forEach(key -> written.add(Map.entry(key, PlainKeys.UNKNOWN_VALUE)));
+                for (FileLayer layer : source.layers())
+                    if (layer.keys() != null) written.addAll(layer.keys().entrySet());
+            }
+        }
+        return written;
+    }
+
     private boolean isSet(String name) {
-        return keys.containsKey(name)
-                || maskedKeys.contains(name)
-                || layers.over().apply(name) != null
-                || Layers.outside(name) != null;
+        return keys.containsKey(name) || maskedKeys.contains(name) || isSetByHost(name);
+    }
+
+    private boolean isSetByHost(String name) {
+        return layers.under().containsKey(name) || layers.over().apply(name) != null || Layers.outside(name) != null;
     }
 
     /** Returns whether both have the same published releases, contents and keys, regardless of revision and of what is held back. */

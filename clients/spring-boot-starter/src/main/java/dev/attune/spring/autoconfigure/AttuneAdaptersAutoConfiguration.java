@@ -11,9 +11,11 @@ import dev.attune.spring.adapter.hikari.HikariAdapter;
 import dev.attune.spring.adapter.hikari.HikariPoolRegistry;
 import dev.attune.spring.adapter.jetty.JettyAdapter;
 import dev.attune.spring.adapter.resilience4j.Resilience4jAdapter;
+import dev.attune.spring.adapter.routing.RoutingAdapter;
 import dev.attune.spring.adapter.task.ScheduledMethodAdapter;
 import dev.attune.spring.adapter.task.TaskPoolAdapter;
 import dev.attune.spring.adapter.tomcat.TomcatAdapter;
+import dev.attune.spring.source.AttuneConnection;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -44,6 +46,13 @@ public final class AttuneAdaptersAutoConfiguration {
     @ConditionalOnProperty(name = "attune.adapters.scheduled.enabled", matchIfMissing = true)
     ScheduledMethodAdapter attuneScheduledMethodAdapter(ConfigurableListableBeanFactory factory) {
         return new ScheduledMethodAdapter(factory);
+    }
+
+    @Bean
+    @ConditionalOnClass(name = "org.springframework.jdbc.datasource.AbstractDataSource")
+    @ConditionalOnProperty(name = "attune.adapters.routing.enabled", matchIfMissing = true)
+    RoutingAdapter attuneRoutingAdapter(ConfigurableApplicationContext context, AttuneConnection connection) {
+        return new RoutingAdapter(context, connection.reads());
     }
 
     @Configuration(proxyBeanMethods = false)

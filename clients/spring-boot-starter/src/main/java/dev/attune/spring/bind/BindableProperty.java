@@ -95,6 +95,14 @@ record BindableProperty(
         return properties;
     }
 
+    /** Returns the properties of a type, whether setters or a constructor bind it. */
+    static List<BindableProperty> ofType(ResolvableType type) {
+        List<BindableProperty> all = new ArrayList<>(ofBean(type));
+        Constructor<?> constructor = findBindConstructor(Bindable.of(type), true);
+        if (constructor != null) all.addAll(ofConstructor(constructor, type));
+        return all;
+    }
+
     /** Returns the constructor that binds a type, or null if setters bind it. */
     static @Nullable Constructor<?> findBindConstructor(Bindable<?> target, boolean nested) {
         Constructor<?> found = BindConstructorProvider.DEFAULT.getBindConstructor(target, nested);
@@ -140,9 +148,7 @@ record BindableProperty(
         ResolvableType element = elementType(type);
         if (element != null) return accepts(element, key.chop(prefix.getNumberOfElements() + 1), key);
         if (!isDataObject(type.toClass()) || Modifier.isAbstract(type.toClass().getModifiers())) return true;
-        List<BindableProperty> all = new ArrayList<>(ofBean(type));
-        Constructor<?> constructor = findBindConstructor(Bindable.of(type), true);
-        if (constructor != null) all.addAll(ofConstructor(constructor, type));
+        List<BindableProperty> all = ofType(type);
         return all.isEmpty()
                 || all.stream().anyMatch(each -> {
                     ConfigurationPropertyName own = each.key(prefix);

@@ -2,6 +2,7 @@ package dev.attune.spring.live;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ final class ApplicationClasses {
     private final Map<String, Optional<Class<?>>> loaded = new HashMap<>();
     // Its references are soft, because the bytecode is rarely needed after the first search.
     private final Map<Class<?>, Bytecode> parsed = new ConcurrentReferenceHashMap<>();
+    private boolean unreadable;
 
     /**
      * @param methods by name and descriptor; empty if the class file cannot be read
@@ -106,12 +108,15 @@ final class ApplicationClasses {
     }
 
     Bytecode read(Class<?> type) {
-        return contains(type)
-                ? parsed.computeIfAbsent(type, ApplicationClasses::parse)
-                : new Bytecode(Map.of(), List.of());
+        return contains(type) ? parsed.computeIfAbsent(type, this::parse) : new Bytecode(Map.of(), List.of());
     }
 
-    private static Bytecode parse(Class<?> type) {
+    /** Returns whether {@link #read} has failed for a class, which may therefore have copied any value. */
+    boolean hasUnreadable() {
+        return unreadable;
+    }
+
+    private Bytecode parse(Class<?> type) {
         String owner = type.getName().replace('.', '/');
         Map<String, MethodBody> methods = new LinkedHashMap<>();
         ClassVisitor visitor = new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
@@ -134,6 +139,8 @@ final class ApplicationClasses {
         } catch (IOException | IllegalArgumentException e) {
             LogFactory.getLog(ApplicationClasses.class).debug("Cannot read the bytecode of " + type.getName(), e);
         }
+        // A generated proxy has no class file, and only delegates.
+        unreadable |= !Proxy.isProxyClass(type) && !type.getName().contains("$$");
         return new Bytecode(Map.of(), List.of());
     }
 

@@ -115,6 +115,9 @@ final class CallWalker {
         }
         boolean constructor = call.name.equals("<init>");
         if (constructor) owner.filter(each -> !each.isAssignableFrom(type)).ifPresent(this::visitCallbacks);
+        // The implementation of such an interface is generated, as by MapStruct, and cannot be found.
+        if (call.operation == Operation.CALL_VIRTUAL
+                && implementations.apply(call.owner).isEmpty()) owner = owner.filter(each -> !each.isInterface());
         if (owner.isPresent() && !(constructor && replaced.test(type))) return;
         Type[] arguments = Type.getArgumentTypes(call.descriptor);
         if (call.takesThis && arguments.length > 0) found.exposed.add(caller.receiver);

@@ -102,7 +102,15 @@ final class ConditionStep implements ReleaseStep {
 
     /** Conditions take effect at the next start. */
     @Override
-    public void apply(ReleaseAttempt attempt) {}
+    public void apply(ReleaseAttempt attempt) {
+        forecast(attempt);
+    }
+
+    @Override
+    public void forecast(ReleaseAttempt attempt) {
+        if (attempt.diff().isHypothetical()) return;
+        findSwitched(false).forEach(source -> attempt.remarks().addSwitches(PendingSwitch.listOf(source)));
+    }
 
     private Optional<String> findFailure() {
         List<ConditionalSource> added = new ArrayList<>();

@@ -5,8 +5,10 @@ import dev.attune.spring.live.SpringMetadata.Declaration;
 import dev.attune.spring.source.KeyReadLog;
 import dev.attune.spring.source.PropertyDiff;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.util.StringUtils;
 
@@ -33,6 +35,20 @@ final class KeyHints {
 
     /** Returns the replacement of a key, or the nearest known key. Empty if there is neither, or if the key itself is known. */
     String suggest(String key) {
+        return suggest(key, known -> known);
+    }
+
+    /** Works like {@link #suggest(String)}, but only with the keys of the features that these switches turn on. */
+    String suggestWithin(String key, List<PendingSwitch> switches) {
+        if (switches.stream().anyMatch(each -> each.declares(PropertyDiff.nameOf(key)))) return "";
+        return suggest(key, known -> {
+            known.removeIf(other -> switches.stream().noneMatch(each -> each.isBeside(PropertyDiff.nameOf(other))));
+            switches.forEach(each -> each.settings().forEach(setting -> known.add(setting.toString())));
+            return known;
+        });
+    }
+
+    private String suggest(String key, UnaryOperator<Set<String>> select) {
         ConfigurationPropertyName name = PropertyDiff.nameOf(key);
         if (!reads.findReaders(Set.of(name)).isEmpty()) return "";
         Optional<Declaration> declared = findDeclaration(name);
@@ -48,7 +64,7 @@ final class KeyHints {
             if (each.deprecated()) known.remove(each.key());
             else known.add(each.isMap() ? moveInto(each.key(), key) : each.key());
         }
-        return NearestKey.suggest(key, known);
+        return NearestKey.suggest(key, select.apply(known));
     }
 
     /** Returns the key with its first segments replaced by the name of a map, whose entries can have any name. */

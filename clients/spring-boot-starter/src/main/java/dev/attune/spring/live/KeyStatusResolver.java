@@ -34,6 +34,10 @@ final class KeyStatusResolver {
     private static final String IN_USE = "back at the value in use";
     private static final String AT_STARTUP = "back at the startup value";
     private static final Finding READ_EARLY = new Finding("", Effect.RESTART_REQUIRED, "read at startup");
+    private static final Finding LOOKED_UP = new Finding(
+            "",
+            Effect.UNKNOWN,
+            "a bean" + KeyStatus.HAS_VALUE + "but code that read it from the Environment may have kept the old one");
 
     private final ConfigurableListableBeanFactory factory;
     private final SpringMetadata metadata;
@@ -78,7 +82,10 @@ final class KeyStatusResolver {
             ConfigurationPropertyName name = PropertyDiff.nameOf(key);
             boolean listened =
                     queried.test(key) || readers.getOrDefault(name, Set.of()).contains(KeyReader.LISTENER);
-            statuses.add(trackRestart(diff, key, addHint(diff, key, findWorst(attempt, name, listened), hints), inUse));
+            Finding worst = findWorst(attempt, name, listened);
+            Finding finding =
+                    explainPending(attempt, key, worst, hints).orElseGet(() -> addHint(diff, key, worst, hints));
+            statuses.add(trackRestart(diff, key, finding, inUse));
         }
         return statuses;
     }
@@ -94,6 +101,25 @@ final class KeyStatusResolver {
 
     KeyHints createHints() {
         return new KeyHints(metadata, reads);
+    }
+
+    /** Returns the finding for an unread setting of a feature that the next start turns on. */
+    private static Optional<Finding> explainPending(ReleaseAttempt attempt, String key, Finding worst, KeyHints hints) {
+        if (worst.effect() != Effect.NOT_READ
+                || !worst.detail().isEmpty()
+                || attempt.diff().newValue(key).isEmpty()) return Optional.empty();
+        List<PendingSwitch> switches = affectedNames(attempt.diff(), PropertyDiff.nameOf(key)).stream()
+                .flatMap(name -> attempt.remarks().findSwitches(name).stream())
+                .toList();
+        if (switches.isEmpty()) return Optional.empty();
+        String hint = hints.suggestWithin(key, switches);
+        return Optional.of(
+                hint.isEmpty()
+                        ? new Finding(
+                                "",
+                                Effect.RESTART_REQUIRED,
+                                "waits for the switch " + switches.get(0).key())
+                        : new Finding("", Effect.NOT_READ, hint));
     }
 
     /** A key that was already set gets no hint: code that has not run yet may read it. */
@@ -131,13 +157,16 @@ final class KeyStatusResolver {
     }
 
     private ChangeForecast.Entry addWarnings(ReleaseAttempt attempt, KeyStatus status) {
-        return attempt.remarks().addTo(addWarning(attempt.diff(), status), attempt.diff());
+        return attempt.remarks().addTo(addWarning(attempt, status), attempt.diff());
     }
 
-    private ChangeForecast.Entry addWarning(PropertyDiff diff, KeyStatus status) {
+    private ChangeForecast.Entry addWarning(ReleaseAttempt attempt, KeyStatus status) {
+        PropertyDiff diff = attempt.diff();
         String key = status.key();
         // The application has started without a key that is back at its startup value.
-        if (diff.isRemoved(key) && !List.of(IN_USE, AT_STARTUP).contains(status.detail()))
+        if (diff.isRemoved(key)
+                && !List.of(IN_USE, AT_STARTUP).contains(status.detail())
+                && !attempt.remarks().isRemovedEntry(PropertyDiff.nameOf(key)))
             return ChangeForecast.Entry.of(status, true);
         // For example, the key belongs to another profile.
         if (!diff.changedKeys().contains(key) || diff.newValue(key).isEmpty())
@@ -234,13 +263,16 @@ final class KeyStatusResolver {
             if (adapter != null) explainedReaders.addAll(attempt.readers(name));
             all.addAll(adapter == null ? attempt.findings(name) : List.of(adapter));
         }
+        boolean lookedUp = false;
         for (ConfigurationPropertyName name : names) {
             if (attempt.adapterFinding(name) != null) continue;
             for (KeyReader reader : attempt.readers(name))
                 if (!explainedReaders.contains(reader) && !explainedBeans.contains(reader.bean()))
                     addForReader(all, reader);
             if (isReadEarly(name)) all.add(READ_EARLY);
+            lookedUp |= attempt.readers(name).contains(KeyReader.RUNTIME);
         }
+        if (lookedUp && !all.isEmpty() && !explainedReaders.contains(KeyReader.RUNTIME)) all.add(LOOKED_UP);
         return all.stream()
                 .map(each -> listened && each.effect() == Effect.RESTART_REQUIRED && isSoft(each) ? listener() : each)
                 .max(Comparator.comparingInt(KeyStatusResolver::rank))

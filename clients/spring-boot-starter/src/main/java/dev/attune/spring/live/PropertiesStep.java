@@ -9,10 +9,12 @@ import dev.attune.spring.bind.InitCallbacks;
 import dev.attune.spring.bind.PropertiesBean;
 import dev.attune.spring.bind.PropertiesChecker;
 import dev.attune.spring.bind.PropertiesRebinder;
+import dev.attune.spring.bind.PropertiesTypes;
 import dev.attune.spring.bind.ReleaseBinder;
 import dev.attune.spring.live.ReleaseAttempt.Finding;
 import dev.attune.spring.source.AttuneProperties;
 import dev.attune.spring.source.PropertyDiff;
+import dev.attune.spring.source.PropertyView;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.ResolvableType;
 
 /** Validates a release against all properties beans, and updates those whose keys it changes. */
 final class PropertiesStep implements ReleaseStep {
@@ -103,10 +106,20 @@ final class PropertiesStep implements ReleaseStep {
                 finding = usage.ofValueObject(bean, snapshots.hasHandle(bean.name()));
             if (finding == null) attempt.markModified(bean.name());
             Set<ConfigurationPropertyName> keys = new PropertiesChecker(binder, bean, attempt.diff()).findBoundKeys();
-            attempt.markBound(keys);
+            markBound(attempt, bean, keys);
             for (ConfigurationPropertyName key : keys)
                 report(attempt, bean, Set.of(key), finding != null ? finding : judgeRebound(bean, key));
         }
+    }
+
+    private static void markBound(ReleaseAttempt attempt, PropertiesBean bean, Set<ConfigurationPropertyName> keys) {
+        attempt.markBound(keys);
+        PropertyView values = attempt.diff().newValues();
+        Predicate<ConfigurationPropertyName> isGone = name -> !values.hasValue(name) && !values.hasValueBelow(name);
+        for (ConfigurationPropertyName key : keys)
+            if (isGone.test(key)
+                    && PropertiesTypes.isInMapEntry(ResolvableType.forClass(bean.type()), bean.prefix(), key, isGone))
+                attempt.remarks().addRemovedEntry(key);
     }
 
     private static void report(
@@ -127,7 +140,7 @@ final class PropertiesStep implements ReleaseStep {
         for (PropertiesBean bean : affected(diff)) {
             Set<ConfigurationPropertyName> keys = new PropertiesChecker(binder, bean, diff).findBoundKeys();
             if (keys.isEmpty()) continue;
-            attempt.markBound(keys);
+            markBound(attempt, bean, keys);
             Finding unchanged =
                     isRetired(bean, keys, diff) ? Finding.ofSingleRead(bean.name(), bean.name()) : whyUnchanged(bean);
             if (unchanged != null) report(attempt, bean, keys, unchanged);

@@ -106,7 +106,7 @@ public final class ReleaseSwitch
         List<ReleaseStep> bindingSteps = List.copyOf(steps);
         context.getBeanProvider(ReleaseStep.class).orderedStream().forEach(steps::add);
         steps.add(new AdapterStep(enabled, environment));
-        steps.add(new StartupReadAnalyzer(context.getBeanFactory()));
+        steps.add(new StartupReadAnalyzer(context.getBeanFactory(), System::nanoTime));
         rejectsRestarts = environment.getProperty(REJECT_UNVERIFIED, Boolean.class, false);
         if (environment.getProperty("attune.signals.enabled", Boolean.class, true))
             connection.signals().ifPresent(signals -> enabled.all()

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -34,31 +35,43 @@ final class StartupReadAnalyzer implements ReleaseStep {
     private static final Log LOG = LogFactory.getLog(StartupReadAnalyzer.class);
     // The first search of a large application must not make the whole dry run time out, which is a warning.
     private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(5);
+    // The writer and all later updates wait for the search.
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(15);
 
     private final ConfigurableListableBeanFactory factory;
     private final ApplicationClasses classes;
+    private final LongSupplier nanoTime;
     // Null until a release needs it. It is outdated when there are more singletons or more classes to search.
     private @Nullable StartupCode code;
     private List<Integer> codeVersion = List.of();
 
-    StartupReadAnalyzer(ConfigurableListableBeanFactory factory) {
+    StartupReadAnalyzer(ConfigurableListableBeanFactory factory, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.factory = factory;
         this.classes = new ApplicationClasses(factory.getBeanClassLoader());
     }
 
     @Override
     public void apply(ReleaseAttempt attempt) {
-        analyze(attempt, () -> {});
+        analyze(attempt, startTimeout(RELEASE_TIMEOUT));
     }
 
     @Override
     public void forecast(ReleaseAttempt attempt) {
-        long startNanos = System.nanoTime();
+        Runnable timeout = startTimeout(FORECAST_TIMEOUT);
         analyze(attempt, () -> {
             attempt.diff().newValues().stopIfCancelled();
-            if (System.nanoTime() - startNanos > FORECAST_TIMEOUT.toNanos())
-                throw new IllegalStateException("the search timed out");
+            timeout.run();
         });
+    }
+
+    /** Returns a check that throws once the time is up. */
+    private Runnable startTimeout(Duration timeout) {
+        long startNanos = nanoTime.getAsLong();
+        return () -> {
+            if (nanoTime.getAsLong() - startNanos > timeout.toNanos())
+                throw new IllegalStateException("the search timed out");
+        };
     }
 
     private void analyze(ReleaseAttempt attempt, Runnable checkpoint) {
@@ -79,7 +92,8 @@ final class StartupReadAnalyzer implements ReleaseStep {
                             .isEmpty())) return Optional.of(unsearchable(holder));
                     return new CopySearch(classes, findCode(checkpoint), holder, recreated)
                             .findCopy()
-                            .map(detail -> new Finding(holder.bean(), Effect.UNKNOWN, detail));
+                            .map(detail -> new Finding(holder.bean(), Effect.UNKNOWN, detail))
+                            .or(() -> classes.hasUnreadable() ? Optional.of(unsearchable(holder)) : Optional.empty());
                 }));
     }
 

@@ -346,13 +346,14 @@ public final class AttuneConnection implements AutoCloseable {
 
     /** Returns the keys for which {@link #addsPlaceholder} is true. */
     public List<String> listNewPlaceholders(String name, ConfigChange change) {
-        return listNewPlaceholders(name, change, key -> true);
+        return listNewPlaceholders(name, change, key -> true, key -> true);
     }
 
-    /** Like {@link #listNewPlaceholders(String, ConfigChange)}, but omits placeholders whose names are not set. */
-    List<String> listNewPlaceholders(String name, ConfigChange change, Predicate<String> isSet) {
+    /** Like {@link #listNewPlaceholders(String, ConfigChange)}, but omits placeholders whose names are unset or safe. */
+    List<String> listNewPlaceholders(
+            String name, ConfigChange change, Predicate<String> isSet, Predicate<String> isUnsafe) {
         return listImports(name)
-                .flatMap(each -> each.listNewPlaceholders(change, isSet).stream())
+                .flatMap(each -> each.listNewPlaceholders(change, isSet, isUnsafe).stream())
                 .toList();
     }
 

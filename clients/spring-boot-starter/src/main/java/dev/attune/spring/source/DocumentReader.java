@@ -4,6 +4,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.MaskedSecrets;
+import dev.attune.model.config.PlainKeys;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,25 @@ final class DocumentReader {
                         content, layer.file(), layer.release(), hideMasks(content, documents.get(i)), problem));
         }
         return all;
+    }
+
+    /** Returns the keys of all documents as they were released, with their secrets encrypted. */
+    static List<Map.Entry<String, String>> readAsWritten(FileContent content) {
+        List<Map.Entry<String, String>> written = new ArrayList<>();
+        if (content.layers().isEmpty() && content.keys() != null)
+            content.keys().keySet().forEach(key -> written.add(Map.entry(key, PlainKeys.UNKNOWN_VALUE)));
+        for (FileLayer each : content.layers()) {
+            FileLayer layer = new FileLayer(each.file(), each.release(), each.text(), each.keys(), Map.of(), true);
+            List<Map<String, Object>> documents;
+            try {
+                documents = documents(layer);
+            } catch (IOException | RuntimeException e) {
+                documents = List.of(readKeys(layer));
+            }
+            for (Map<String, Object> document : documents)
+                document.forEach((key, value) -> written.add(Map.entry(key, value.toString())));
+        }
+        return written;
     }
 
     /** Reads a file from an older node or offline cache, which has only the resolved keys. */

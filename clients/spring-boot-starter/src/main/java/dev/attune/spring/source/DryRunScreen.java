@@ -2,10 +2,16 @@ package dev.attune.spring.source;
 
 import dev.attune.client.config.ConfigChange;
 import dev.attune.model.config.ChangeForecast;
+import dev.attune.model.config.PlainKeys;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Decides what an instance may do with the unapproved content of a dry run. Internal to the starter. Not thread-safe. */
 public final class DryRunScreen {
@@ -39,12 +45,27 @@ public final class DryRunScreen {
         return connection.trying(application, change, () -> {
             PropertyView before = new PropertyView(environment);
             PropertyView after = new PropertyView(environment);
+            Predicate<String> isSetByHost = name -> isSetByHost(after, name)
+                    || connection.inspect(application, change.before(), () -> isSetByHost(before, name));
+            Supplier<PlainKeys> plain = SingletonSupplier.of(() -> new PlainKeys(
+                    connection
+                            .listImports(application)
+                            .flatMap(files -> files.listWritten(change).stream())
+                            .toList(),
+                    isSetByHost));
+            Predicate<String> isSet = name -> after.findWinner(name) != null
+                    || connection.inspect(application, change.before(), () -> before.findWinner(name) != null);
             return connection.listNewPlaceholders(
-                    application,
-                    change,
-                    name -> after.findWinner(name) != null
-                            || connection.inspect(application, change.before(), () -> before.findWinner(name) != null));
+                    application, change, isSet, name -> plain.get().mayRevealSecret(name));
         });
+    }
+
+    /** Binding and placeholders match the spellings of a name by different rules. */
+    private boolean isSetByHost(PropertyView view, String name) {
+        return Stream.of(view.findWinner(name), view.findReferenced(name))
+                .filter(Objects::nonNull)
+                .map(winner -> connection.source(winner.source().getName()))
+                .anyMatch(source -> source == null || !source.application().equals(application));
     }
 
     /** Masks the values that placeholders take from outside Attune. A changed key can make an unchanged one invalid. */

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -184,8 +185,19 @@ final class ImportedFiles {
                 .toList();
     }
 
-    Set<String> listNewPlaceholders(ConfigChange change, Predicate<String> isSet) {
-        return NewPlaceholders.find(listPlaceholders(change.before()), listPlaceholders(change.after()), isSet);
+    Set<String> listNewPlaceholders(ConfigChange change, Predicate<String> isSet, Predicate<String> isUnsafe) {
+        return NewPlaceholders.find(
+                listPlaceholders(change.before()), listPlaceholders(change.after()), isSet, isUnsafe);
+    }
+
+    /** Returns the keys of both sides of a change as they were released, for all profiles. */
+    List<Map.Entry<String, String>> listWritten(ConfigChange change) {
+        return Stream.of(change.before(), change.after())
+                .flatMap(state -> listAll(state).stream())
+                .map(PropertyDocument::content)
+                .distinct()
+                .flatMap(content -> DocumentReader.readAsWritten(content).stream())
+                .toList();
     }
 
     int countAddedDocuments(ConfigChange change) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -112,14 +113,15 @@ public final class KeyReadLog {
         KeyReader reader = currentReader();
         if (reader.equals(KeyReader.IGNORED) || (reader.equals(KeyReader.EARLY) && isDecrypting())) return;
         Set<KeyReader> known = readers.get(key);
-        if (known == null && isFull()) return;
+        if (known == null ? isFull() : known.contains(reader)) return;
+        if (reader.equals(KeyReader.RUNTIME) && isListing()) return;
         if (known == null) {
             known = readers.computeIfAbsent(key, each -> ConcurrentHashMap.newKeySet());
             spellings
                     .computeIfAbsent(lettersOf(key), each -> new CopyOnWriteArraySet<>())
                     .add(key);
         }
-        if (!known.contains(reader) && known.add(reader)) observers.forEach(each -> each.accept(key));
+        if (known.add(reader)) observers.forEach(each -> each.accept(key));
     }
 
     /** Spring Cloud reads every key at startup, only to find the encrypted values. */
@@ -127,9 +129,18 @@ public final class KeyReadLog {
         return isCalledFrom("org.springframework.cloud.bootstrap.encrypt.");
     }
 
-    private static boolean isCalledFrom(String classNamePrefix) {
+    /** These endpoints read every key, only to show or compare the values. */
+    private static boolean isListing() {
+        return isCalledFrom(
+                "org.springframework.boot.actuate.env.",
+                "org.springframework.cloud.context.refresh.",
+                "dev.attune.spring.actuate.");
+    }
+
+    private static boolean isCalledFrom(String... classNamePrefixes) {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(each -> each.getClassName().startsWith(classNamePrefix)));
+                .walk(frames -> frames.anyMatch(
+                        each -> Stream.of(classNamePrefixes).anyMatch(each.getClassName()::startsWith)));
     }
 
     /** Passes a key to {@code observer}, on the reading thread, whenever the key gets a new reader. */

@@ -155,6 +155,11 @@ public final class PropertyView {
         return null;
     }
 
+    /** Returns the source that a placeholder takes the key from, or null. */
+    @Nullable Winner findReferenced(String key) {
+        return ConfigurationPropertyName.isValid(key) ? findWinner(key, null) : findExact(key);
+    }
+
     /** Spring matches other spellings only for a placeholder in kebab case. */
     private @Nullable Winner findExact(String key) {
         for (ConfigurationPropertySource source : sources) {
@@ -226,7 +231,7 @@ public final class PropertyView {
             public @Nullable Object getProperty(String key) {
                 if (key.startsWith("random.")) return key;
                 references.add(key);
-                Winner winner = ConfigurationPropertyName.isValid(key) ? findWinner(key, null) : findExact(key);
+                Winner winner = findReferenced(key);
                 return winner == null ? null : winner.text();
             }
         });

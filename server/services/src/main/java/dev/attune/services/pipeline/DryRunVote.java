@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -66,6 +67,14 @@ public record DryRunVote(
                             + " of " + file + " to " + each.tuned() + ", and this change replaces that value"));
         }
         return warn(warnings);
+    }
+
+    /** Returns this vote without the gaps of applications that need no instance. One whose instances have abstained keeps its gap. */
+    DryRunVote withoutGapsOf(Set<String> applications) {
+        List<String> rest = new ArrayList<>(gaps);
+        for (String each : applications)
+            if (!summary.contains(" " + each + "/")) rest.remove("no instance of " + each + " has checked the release");
+        return new DryRunVote(outcome, summary, forecast, rest, coded);
     }
 
     /** Returns this vote with further warnings. */

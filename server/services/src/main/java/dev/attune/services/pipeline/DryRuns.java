@@ -3,15 +3,22 @@ package dev.attune.services.pipeline;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.policies.PolicyRollout;
+import dev.attune.services.subscribe.ProposedWrite;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Takes the steps of a write except its commit, and reports what it would do. Thread-safe; blocks. */
@@ -62,7 +69,25 @@ public final class DryRuns {
     public DryRunVote vote(String environment, List<Operation> writes, long revision) {
         return pipeline.delivery
                 .voteOnDryRun(environment, writes, revision)
+                .withoutGapsOf(listPublicOwners(writes, revision))
                 .warnOfTunedValues(admitter.declared, writes, revision);
+    }
+
+    /** Returns the applications whose written files are all public after these writes. The vote knows only the stored settings. */
+    private Set<String> listPublicOwners(List<Operation> writes, long revision) {
+        Map<Bytes, Bytes> written = new HashMap<>();
+        for (Operation each : writes) if (each instanceof Operation.Put put) written.put(put.key(), put.value());
+        Map<String, Boolean> allPublic = new HashMap<>();
+        for (Coordinate file : ProposedWrite.of(writes, revision).listFiles()) {
+            Bytes key = FileSettings.key(file.environment(), file.application(), file.file());
+            boolean shared = Optional.ofNullable(written.get(key))
+                    .or(() -> admitter.store.one(key, ReadLevel.STALE).map(KeyValue::value))
+                    .filter(stored -> FileSettings.decode(stored).shared())
+                    .isPresent();
+            allPublic.merge(file.application(), shared, Boolean::logicalAnd);
+        }
+        allPublic.values().removeIf(shared -> !shared);
+        return allPublic.keySet();
     }
 
     /**

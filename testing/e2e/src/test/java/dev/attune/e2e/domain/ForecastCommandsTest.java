@@ -6,6 +6,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.model.config.InstanceSpec;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,45 @@ class ForecastCommandsTest extends VotingFixture {
                 .contains("accepted by 1 of 1", "size: live", "timeout: not checked");
         assertThat(ok(plan("size=${java.home:many}\n"))).contains("not checked: no vote");
         assertThat(exits(1, plan("size=${UNSET_SIZE:many}\n"))).contains("would be refused");
+    }
+
+    @Test
+    void referenceToAPlainKey_isChecked_butOneToASecretIsNot() throws Exception {
+        put(file, "size=1\nword=many\npassword={secret}hunter2\nindirect=${password}\n");
+        connectReader();
+        String rest = "\nword=many\npassword={secret}\nindirect=${password}\n";
+
+        assertThat(ok(plan("size=${two}\ntwo=2" + rest) + " --fail-on-warning")).contains("size: live");
+        assertThat(exits(1, plan("size=${word}" + rest))).contains("would be refused");
+        for (String name : List.of("password", "indirect"))
+            assertThat(ok(plan("size=${" + name + "}" + rest)))
+                    .contains("size: not checked")
+                    .doesNotContain("hunter2");
+    }
+
+    @Test
+    void instanceThatAbstains_isNotTakenForAMissingOne() throws Exception {
+        connectReader();
+        String strict = plan("size=${java.home:many}\n") + " --fail-on-warning";
+
+        assertThat(exits(1, strict))
+                .contains("--accept-warning not-checked,key-not-checked")
+                .doesNotContain("no-vote");
+        ok(strict + " --accept-warning not-checked,key-not-checked");
+        ok(strict + " --accept-warning no-vote,key-not-checked");
+    }
+
+    @Test
+    void sharedFile_needsNoInstanceOfItsOwn_andShowsTheStatusesOfItsImporters() throws Exception {
+        connectReader();
+        write(environment + "/shared/default/common.properties", "timeout=5\n");
+        String plan = plan("size=1\nattune.import=shared/common.properties\n");
+
+        ok(plan + " --fail-on-warning");
+        ok(plan.replace(" --dry-run", ""));
+
+        assertThat(ok("set " + environment + "/shared/common.properties timeout 6"))
+                .contains("orders: live on 1 of 1 instances: timeout");
     }
 
     @Test

@@ -47,7 +47,8 @@ final class ReleaseWarnings {
 
     private static int rejections(CommandContext context, ApiClient client, Coordinate file, long release)
             throws InterruptedException {
-        OutcomeResponse outcome = new KeyStatusReport(client).awaitOutcome(file, release);
+        KeyStatusReport report = new KeyStatusReport(client);
+        OutcomeResponse outcome = report.awaitOutcome(file, release);
         int rejected = outcome.rejected();
         int all = outcome.instances();
         List<String> effects = describeKeys(outcome, client.delivery());
@@ -59,6 +60,7 @@ final class ReleaseWarnings {
         // For example, only importers read the file. No instance reads a policy.
         if (effects.isEmpty() && !file.file().endsWith(".policy"))
             client.describeDelivery().ifPresent(context.terminal()::say);
+        report.describeImporters(file, outcome).forEach(context.terminal()::say);
         if (rejected == 0) return 0;
         boolean failed =
                 outcome.keys().stream().anyMatch(each -> each.effect().equals(KeyStatus.Effect.FAILED.label()));

@@ -15,11 +15,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that make a dry run fail on its warnings. */
 public final class WarningOption {
+    /** Starts the summary of a vote in which the instances have responded, but could not check the change. */
+    private static final String ABSTAINED = "not checked: no vote from ";
+
     @Option(
             names = "--fail-on-warning",
             description = "With --dry-run, exit with code 1 if there is a warning, or something was not checked.")
@@ -51,8 +55,8 @@ public final class WarningOption {
         List<CodedWarning> all = context.warnings().list();
         reportUnknownCodes(context, all);
         if (!fails) return;
-        if (vote != null) requireForecast(vote);
         List<CodedWarning> open = all.stream().filter(each -> !accepts(each)).toList();
+        if (vote != null) requireForecast(vote, open);
         if (open.isEmpty()) return;
         List<CodedWarning> counted = new ArrayList<>(open);
         if (!new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.EVERY_WARNING_COUNTS))
@@ -61,13 +65,18 @@ public final class WarningOption {
         context.terminal().say("From compatibility level 6, this dry run fails: " + summarize(open));
     }
 
-    private void requireForecast(VoteResponse vote) {
+    private void requireForecast(VoteResponse vote, List<CodedWarning> open) {
         if (vote.outcome().equals(VoteResponse.REJECTED)) throw fail(SafeText.of(vote.summary()));
         boolean voted = vote.outcome().equals(VoteResponse.ACCEPTED);
         CodedWarning missing = WarningCode.NO_VOTE.with(
                 voted ? "no forecast: the node has an earlier version" : SafeText.of(vote.summary()));
-        if ((!voted || vote.forecast() == null) && !accepts(missing))
-            throw fail(missing.message() + advise(List.of(missing)));
+        if ((voted && vote.forecast() != null) || accepts(missing)) return;
+        if (!vote.summary().startsWith(ABSTAINED)) throw fail(missing.message() + advise(List.of(missing)));
+        // Accepting no-vote would also pass a dry run that reaches no instance.
+        CodedWarning abstention = WarningCode.NOT_CHECKED.with(missing.message());
+        if (!accepts(abstention))
+            throw fail(abstention.message()
+                    + advise(Stream.concat(Stream.of(abstention), open.stream()).toList()));
     }
 
     private static Set<CodedWarning> listCountedAtEveryLevel(VoteResponse vote) {

@@ -1,5 +1,6 @@
 package dev.attune.spring.adapter.hikari;
 
+import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.util.ConcurrentBag;
 import dev.attune.spring.adapter.support.LibraryCalls;
@@ -11,10 +12,18 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Retires connections of a pool: an idle one at once, a borrowed one when it is returned, and one that is logging in when it is open. */
-final class ConnectionEvictor {
+public final class ConnectionEvictor {
     private static final long POLL_MILLIS = 10;
 
     private ConnectionEvictor() {}
+
+    /** Retires the connections that exceed the maximum size of a {@link HikariDataSource}. Internal to the starter. */
+    public static void evictAboveMaximum(Object dataSource) {
+        HikariDataSource pool = (HikariDataSource) dataSource;
+        HikariPoolMXBean running = pool.getHikariPoolMXBean();
+        if (running != null && running.getTotalConnections() > pool.getMaximumPoolSize())
+            evictSurplus(running, pool.getMaximumPoolSize());
+    }
 
     static void evictAll(HikariPoolMXBean pool) {
         // HikariCP opens one connection at a time on this executor, and its own eviction misses that connection.

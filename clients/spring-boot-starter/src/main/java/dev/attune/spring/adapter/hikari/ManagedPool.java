@@ -141,8 +141,7 @@ final class ManagedPool {
         if (newCredentials || (newLifetime && !inMemory)) ConnectionEvictor.evictAll(running);
         else if (newLifetime) ConnectionEvictor.evictSurplus(running, 1);
         // HikariCP itself never closes connections because there are too many.
-        else if (running.getTotalConnections() > pool.getMaximumPoolSize())
-            ConnectionEvictor.evictSurplus(running, pool.getMaximumPoolSize());
+        else ConnectionEvictor.evictAboveMaximum(pool);
         runHousekeeping(running);
     }
 

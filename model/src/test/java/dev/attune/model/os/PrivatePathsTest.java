@@ -36,6 +36,8 @@ final class PrivatePathsTest {
             assertThat(Files.getFileAttributeView(each, AclFileAttributeView.class)
                             .getAcl())
                     .map(AclEntry::principal)
+                    // Wine adds this account to every ACL.
+                    .filteredOn(account -> !account.getName().endsWith("\\SYSTEM"))
                     .containsOnly(
                             Files.getOwner(each),
                             each.getFileSystem()

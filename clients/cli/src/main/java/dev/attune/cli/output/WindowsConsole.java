@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 public final class WindowsConsole {
     private WindowsConsole() {}
 
+    @SuppressWarnings("SystemConsoleNull") // isTerminal covers the newer versions
     public static Terminal open() {
         Console console = System.console();
         if (console == null || !isTerminal(console)) return Terminal.system();

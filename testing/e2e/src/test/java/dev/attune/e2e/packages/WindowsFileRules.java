@@ -61,6 +61,7 @@ public final class WindowsFileRules {
         private NoPermissions() {}
 
         @Advice.OnMethodEnter
+        @SuppressWarnings("DoNotCallSuggester") // its code is copied into the JDK's methods
         static void enter() {
             throw new UnsupportedOperationException("Windows has no POSIX permissions");
         }

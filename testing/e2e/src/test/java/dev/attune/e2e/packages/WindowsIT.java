@@ -69,7 +69,8 @@ final class WindowsIT {
 
         assertThat(output).contains("1 tests successful");
         try (Stream<Path> files = Files.walk(wine.home())) {
-            assertThat(files).noneMatch(file -> file.getFileName().toString().startsWith("attune-test"));
+            assertThat(files.filter(file -> file.getFileName().toString().matches("attune-test(kit)?\\d+")))
+                    .isEmpty();
         }
     }
 

@@ -900,6 +900,8 @@ export interface components {
             bakeSeconds?: number;
             /** @description Whether Attune undoes a write after which an application is clearly worse. Absent to keep it. */
             bakeUndo?: boolean;
+            /** @description Whether writes go through a canary, and their bake time undoes harm. Absent to keep it. */
+            protect?: boolean;
         };
         EnvironmentSettingsRequestFreeze: {
             from?: string;
@@ -946,6 +948,8 @@ export interface components {
             bakeSeconds?: number;
             /** @description True if Attune undoes a write after which an application is clearly worse; otherwise absent. */
             bakeUndo?: boolean;
+            /** @description True if writes go through a canary, and their bake time undoes harm; otherwise absent. */
+            protect?: boolean;
         };
         EnvironmentSettingsResponseFreeze: {
             from: string;

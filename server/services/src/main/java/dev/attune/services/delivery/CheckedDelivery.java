@@ -114,7 +114,7 @@ public final class CheckedDelivery implements InstanceDelivery {
     public PreparedWrite prepare(StoreView view, Order order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         boolean isProtected = order.protection() == Protection.CANARY;
-        if (isProtected) turns.awaitCanaries(view, plan, any -> false);
+        if (isProtected) turns.awaitCanariesOfFiles(view, plan);
         if (!order.isUrgent()) turns.awaitTurn(view, plan);
         if (order.strategy() == WriteStrategy.IMMEDIATE || !plan.allowsVote())
             return new PreparedWrite(plan, toWrites(view, order), DeliveryStatus.NONE);

@@ -10,6 +10,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
@@ -65,6 +66,24 @@ final class WriteTurns {
      * @param needsCanary whether the plan could get a canary in an application
      */
     void awaitCanaries(StoreView view, ReleaseGate.AdmittedPlan plan, Predicate<String> needsCanary) {
+        // A pending rollout has no targets yet, and one of a public file may get them in any application.
+        awaitProtectedWrites(
+                view,
+                plan,
+                running -> running.record().phase() == Phase.PENDING
+                        || running.record().plan().files().stream()
+                                .anyMatch(each -> needsCanary.test(each.file().application()))
+                        || running.targets().keySet().stream()
+                                .map(InstanceRef::application)
+                                .anyMatch(needsCanary));
+    }
+
+    /** Waits for the protected writes that have one of the plan's files. */
+    void awaitCanariesOfFiles(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        awaitProtectedWrites(view, plan, running -> false);
+    }
+
+    private void awaitProtectedWrites(StoreView view, ReleaseGate.AdmittedPlan plan, Predicate<Rollout> sharesCanary) {
         Set<Coordinate> files = plan.files().stream().map(FileSnapshot::file).collect(Collectors.toSet());
         for (RolloutRecord each : RecentRollouts.list(view, plan.environment())) {
             if (!each.plan().isProtectedWrite() || each.phase().isEnd()) continue;
@@ -72,12 +91,8 @@ final class WriteTurns {
                     view.get(RolloutKeys.record(plan.environment(), each.number()))
                             .orElseThrow(view::outdated),
                     view.range(RolloutKeys.instances(plan.environment(), each.number())));
-            boolean overlaps = each.plan().files().stream()
-                            .map(FileMove::file)
-                            .anyMatch(file -> files.contains(file) || needsCanary.test(file.application()))
-                    || running.targets().keySet().stream()
-                            .map(InstanceRef::application)
-                            .anyMatch(needsCanary);
+            boolean overlaps = each.plan().files().stream().map(FileMove::file).anyMatch(files::contains)
+                    || sharesCanary.test(running);
             if (!overlaps) continue;
             if (awaitChange(view, RolloutKeys.record(plan.environment(), each.number()), false)) throw view.outdated();
             throw new AttuneException(

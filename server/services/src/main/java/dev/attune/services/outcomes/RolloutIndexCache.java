@@ -126,14 +126,16 @@ public final class RolloutIndexCache {
 
         void add(KeyValue stored) {
             RolloutRecord record = RolloutRecordCodec.decodeRecord(stored.value());
-            if (record.isCompletedWrite()) return;
+            // The parents of later releases do not show when a protected write became current, or that it did so as a
+            // merged copy.
+            if (record.isCompletedWrite() && !record.plan().isProtectedWrite()) return;
             if (record.phase().isEnd()) {
                 endedFiles += record.plan().files().size();
                 for (FileMove each : record.plan().files())
                     endedBytes += FILE_BYTES + each.file().toString().length();
                 if (isFull()) return;
             }
-            records.add(record);
+            if (!record.isCompletedWrite()) records.add(record);
             // A restart delivers no release.
             for (FileMove move : record.plan().files())
                 if (move.before() != move.after())

@@ -19,7 +19,8 @@ final class RolloutRetention {
     /** The number of ended rollouts per environment that are retained. */
     static final int RECORDS_KEPT = 500;
 
-    // Successful ordinary writes are kept only so that their writers can read the outcome.
+    // Successful ordinary writes are kept only so that their writers can read the outcome. The history needs the
+    // protected ones.
     private static final int WRITES_KEPT = 10;
     private static final int AT_ONCE = 10;
 
@@ -31,7 +32,7 @@ final class RolloutRetention {
     /** Adds a rollout of the environment, without retaining its list of files. */
     void add(RolloutRecord record) {
         if (record.phase().isEnd())
-            (record.isCompletedWrite() ? writes : ended)
+            (record.isCompletedWrite() && !record.plan().isProtectedWrite() ? writes : ended)
                     .add(new EndedRollout(
                             record.environment(),
                             record.number(),

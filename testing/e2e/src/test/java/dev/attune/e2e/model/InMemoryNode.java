@@ -29,12 +29,15 @@ import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.TimeRollbackRoutes;
 import dev.attune.services.changes.TimeRollbackService;
+import dev.attune.services.delivery.SteppedProtection;
 import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.FileRoutes;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.CanaryRoutes;
 import dev.attune.services.publish.FileServices;
@@ -91,10 +94,16 @@ final class InMemoryNode {
     final HistoryService history;
     final RolloutService rolloutService;
     private final Secrets secrets;
+    private final InstanceDelivery delivery;
     private final Map<Instance, Long> reported = new EnumMap<>(Instance.class);
     private final DirectCaller requests;
+    private boolean settles = true;
 
-    InMemoryNode(DirectCaller requests, Secrets secrets, ScheduledExecutorService timer) {
+    /** @param protects whether the environment's setting {@code protect} acts; see {@link SteppedProtection} */
+    InMemoryNode(DirectCaller requests, Secrets secrets, ScheduledExecutorService timer, boolean protects) {
+        this.delivery = protects
+                ? new SteppedProtection(keyspace, directory, audit)
+                : SteppedRollouts.createDelivery(keyspace, clock);
         this.requests = requests;
         this.secrets = secrets;
         FileServices files = createFileServices(keyspace);
@@ -128,6 +137,7 @@ final class InMemoryNode {
     private void mount(FileServices files, RolloutParts parts) {
         SettingsService settings = new SettingsService(store, audit);
         ChangeService changes = new ChangeService(store, files.pipeline(), parts.service(), audit, clock);
+        new FileRoutes(files.reader()).mount(routes);
         new PublishRoutes(files.publisher(), files.reader()).mount(routes);
         new CanaryRoutes(files.canaries(), files.reader()).mount(routes);
         new SettingsRoutes(settings, files.pipeline().rules()).mount(routes);
@@ -157,8 +167,7 @@ final class InMemoryNode {
     }
 
     private FileServices createFileServices(Keyspace on) {
-        return FileServices.create(
-                on, clock, secrets, POLICY_TEXTS, this::listInstances, SteppedRollouts.createDelivery(keyspace, clock));
+        return FileServices.create(on, clock, secrets, POLICY_TEXTS, this::listInstances, delivery);
     }
 
     private FleetView<List<InstanceRecord>> listInstances(String environment, String application, ReadLevel level) {
@@ -170,8 +179,13 @@ final class InMemoryNode {
         long before = keyspace.revision();
         DirectCaller.Result result =
                 requests.call(routes, new Principal(caller, Optional.of(Role.ADMIN), caller), method, uri, body);
-        if (keyspace.revision() != before) settle();
+        if (keyspace.revision() != before && settles) settle();
         return result;
+    }
+
+    /** Leaves the rollouts of later requests as they were stored, as a busy leader does. */
+    void stopSettling() {
+        settles = false;
     }
 
     /** Sends a request to a path below the environment. */

@@ -35,7 +35,11 @@ final class SequenceRunner implements AutoCloseable {
     }
 
     InMemoryNode createNode() {
-        return new InMemoryNode(requests, secrets, timer);
+        return new InMemoryNode(requests, secrets, timer, false);
+    }
+
+    InMemoryNode createProtectingNode() {
+        return new InMemoryNode(requests, secrets, timer, true);
     }
 
     Optional<Difference> run(List<Step> steps, RunStatistics statistics) {

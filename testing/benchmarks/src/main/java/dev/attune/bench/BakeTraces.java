@@ -6,7 +6,6 @@ import dev.attune.tuning.bake.Harm;
 import dev.attune.tuning.bake.TrafficLog;
 import dev.attune.tuning.traffic.Responses;
 import dev.attune.tuning.traffic.Traffic;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,10 +35,6 @@ import picocli.CommandLine.Spec;
                 + "  SECOND ERROR_TEMPLATE%n"
                 + "Requests that match no route have the route '" + Traffic.UNMATCHED + "'.")
 public final class BakeTraces implements Callable<Integer> {
-    private static final int MINUTE_STEPS = 6;
-    private static final int REFERENCE_STEPS = 10 * MINUTE_STEPS;
-    private static final int HOUR_STEPS = 60 * MINUTE_STEPS;
-    private static final int REQUESTS_MIN = 20;
     private static final long WRITE = 1;
 
     @Spec
@@ -62,18 +57,10 @@ public final class BakeTraces implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println("| trace | writes | reported | sure | not judged | reports by kind | all 5xx: found |");
         out.println("|---|---:|---:|---:|---:|---|---:|");
-        for (Path file : files) out.println("| " + file.getFileName() + " | " + measure(read(file)) + " |");
+        for (Path file : files)
+            out.println("| " + file.getFileName() + " | "
+                    + measure(RecordedTrace.readArgument(spec.commandLine(), file)) + " |");
         return 0;
-    }
-
-    private RecordedTrace read(Path file) {
-        try {
-            return RecordedTrace.read(file);
-        } catch (IOException e) {
-            throw new ParameterException(spec.commandLine(), "cannot read " + file + ": " + e, e);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), file + ": " + e.getMessage(), e);
-        }
     }
 
     private String measure(RecordedTrace trace) {
@@ -84,7 +71,7 @@ public final class BakeTraces implements Callable<Integer> {
         Tally harmless = new Tally();
         Tally failing = new Tally();
         for (long step = trace.firstStep(); step <= trace.lastStep(); step++) {
-            if (hasWrite(trace, step)) {
+            if (trace.hasWrite(step, everyMinutes)) {
                 running.add(new Trial(references));
                 if (trace.hasRequests()) failing.add(failAllRequests(trace, references));
             }
@@ -98,15 +85,6 @@ public final class BakeTraces implements Callable<Integer> {
             }
         }
         return harmless.describe() + " | " + failing.toShare(failing.reported);
-    }
-
-    /** Returns whether a step begins a minute that follows 20 requests in ten minutes, or an hour of an error log. */
-    private boolean hasWrite(RecordedTrace trace, long step) {
-        if (step % ((long) MINUTE_STEPS * everyMinutes) != 0 || step + REFERENCE_STEPS > trace.lastStep()) return false;
-        return trace.hasRequests()
-                ? step - REFERENCE_STEPS > trace.firstStep()
-                        && trace.countRequests(step - REFERENCE_STEPS, step) >= REQUESTS_MIN
-                : step - HOUR_STEPS >= trace.firstStep();
     }
 
     private static Trial failAllRequests(RecordedTrace trace, TrafficLog references) {

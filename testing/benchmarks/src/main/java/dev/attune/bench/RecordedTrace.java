@@ -7,26 +7,45 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /** The requests or the error lines of one application, by steps of ten seconds. {@link BakeTraces} describes the file. */
 final class RecordedTrace {
-    private static final int STEP_SECONDS = 10;
+    static final int STEP_SECONDS = 10;
+
+    private static final int MINUTE_STEPS = 6;
+    private static final int REFERENCE_STEPS = 10 * MINUTE_STEPS;
+    private static final int HOUR_STEPS = 60 * MINUTE_STEPS;
+    private static final int REQUESTS_MIN = 20;
     private static final long STEPS_MAX = 5 * 365 * 8_640;
     private static final String INSTANCE = "recorded";
 
-    private final NavigableMap<Long, Map<String, Responses>> requests = new TreeMap<>();
+    private final NavigableMap<Long, List<Requests>> requests = new TreeMap<>();
     private final NavigableMap<Long, List<String>> errors = new TreeMap<>();
+
+    /** One line of a trace: equal requests, each with this duration. */
+    record Requests(String route, String status, double seconds, double count) {}
 
     private RecordedTrace() {}
 
+    /** Reads the file that an argument names, and reports its problems as those of the command line. */
+    static RecordedTrace readArgument(CommandLine command, Path file) {
+        try {
+            return read(file);
+        } catch (IOException e) {
+            throw new ParameterException(command, "cannot read " + file + ": " + e, e);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command, file + ": " + e.getMessage(), e);
+        }
+    }
+
     /** @throws IllegalArgumentException if the file is no trace */
-    static RecordedTrace read(Path file) throws IOException {
+    private static RecordedTrace read(Path file) throws IOException {
         RecordedTrace trace = new RecordedTrace();
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             int number = 1;
@@ -55,9 +74,8 @@ final class RecordedTrace {
         }
         if (!fields[2].matches("[1-5]\\d\\d")) throw new IllegalArgumentException("not an HTTP status: " + fields[2]);
         double count = fields.length == 5 ? parse("count", fields[4]) : 1;
-        Responses responses = Responses.of(fields[2], count, count * parse("duration", fields[3]));
-        requests.computeIfAbsent(step, absent -> new HashMap<>(2))
-                .merge(fields[1].intern(), responses, Responses::plus);
+        requests.computeIfAbsent(step, absent -> new ArrayList<>(2))
+                .add(new Requests(fields[1].intern(), fields[2].intern(), parse("duration", fields[3]), count));
     }
 
     private static double parse(String name, String text) {
@@ -83,19 +101,34 @@ final class RecordedTrace {
         return hasRequests() ? requests.lastKey() : errors.lastKey();
     }
 
+    List<Requests> listRequests(long step) {
+        return requests.getOrDefault(step, List.of());
+    }
+
+    /** Returns whether a step begins a minute that follows 20 requests in ten minutes, or an hour of an error log. */
+    boolean hasWrite(long step, int everyMinutes) {
+        if (step % ((long) MINUTE_STEPS * everyMinutes) != 0 || step + REFERENCE_STEPS > lastStep()) return false;
+        return hasRequests()
+                ? step - REFERENCE_STEPS > firstStep() && countRequests(step - REFERENCE_STEPS, step) >= REQUESTS_MIN
+                : step - HOUR_STEPS >= firstStep();
+    }
+
     /** Counts the requests from one step until before another. */
-    double countRequests(long from, long to) {
+    private double countRequests(long from, long to) {
         return requests.subMap(from, to).values().stream()
-                .flatMap(each -> each.values().stream())
-                .mapToDouble(Responses::all)
+                .flatMap(List::stream)
+                .mapToDouble(Requests::count)
                 .sum();
     }
 
     /** Reports the log's present step as one instance would, also if nothing happened in it, and finishes it. */
     void feed(TrafficLog log, UnaryOperator<Responses> change) {
         log.add(INSTANCE, "", Responses.NONE);
-        requests.getOrDefault(log.step(), Map.of())
-                .forEach((route, responses) -> log.add(INSTANCE, route, change.apply(responses)));
+        for (Requests each : listRequests(log.step()))
+            log.add(
+                    INSTANCE,
+                    each.route,
+                    change.apply(Responses.of(each.status, each.count, each.count * each.seconds)));
         errors.getOrDefault(log.step(), List.of()).forEach(log::addError);
         log.advanceTo(log.step() + 1);
     }

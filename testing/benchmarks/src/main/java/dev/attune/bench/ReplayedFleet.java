@@ -1,0 +1,163 @@
+package dev.attune.bench;
+
+import dev.attune.tuning.bake.CanaryRule;
+import dev.attune.tuning.bake.TrafficLog;
+import dev.attune.tuning.bake.Visibility;
+import dev.attune.tuning.expression.Language;
+import dev.attune.tuning.policy.CanaryJudge;
+import dev.attune.tuning.policy.GuardMetrics;
+import dev.attune.tuning.policy.GuardSpec;
+import dev.attune.tuning.policy.PolicyReader;
+import dev.attune.tuning.policy.StageAnalysis;
+import dev.attune.tuning.policy.StageReadings;
+import dev.attune.tuning.policy.TrafficRecorder;
+import dev.attune.tuning.signal.ComparisonSide;
+import dev.attune.tuning.signal.ConnectedInstances;
+import dev.attune.tuning.signal.Disturbances;
+import dev.attune.tuning.signal.Sample;
+import dev.attune.tuning.signal.SeriesId;
+import dev.attune.tuning.signal.SignalLimits;
+import dev.attune.tuning.signal.SignalStore;
+import dev.attune.tuning.signal.Steps;
+import dev.attune.tuning.traffic.Traffic;
+import dev.attune.tuning.traffic.TrafficHistory;
+import dev.attune.tuning.verdict.StageEvaluator;
+import dev.attune.tuning.verdict.StageEvidence;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Instances that share the requests of a trace at random, and the leader's metrics of them, in virtual time. Not thread-safe. */
+final class ReplayedFleet {
+    /** The guards and the bake time's rule read at most an hour of history. */
+    static final int HISTORY_STEPS = 360;
+
+    private static final String APPLICATION = "recorded";
+    private static final String METRIC = "http_server_requests_seconds";
+    private static final Steps STEPS = Steps.DEFAULT;
+    private static final StageEvaluator EVALUATOR = new StageEvaluator(
+            StageEvaluator.DEFAULT.alpha(), STEPS.times(CanaryRule.STAGE_STEPS), StageEvaluator.DEFAULT.pointsMin());
+
+    private final List<GuardSpec> guards = new PolicyReader(Language.shared()).guards("guards: [default]");
+    private final SignalStore store = new SignalStore(APPLICATION, SignalLimits.DEFAULT);
+    private final Map<Source, RequestTimer> timers = new LinkedHashMap<>();
+    private final RecordedTrace trace;
+    private final List<String> instances;
+    private final SplittableRandom random;
+    private final TrafficLog log;
+
+    /** The decision of a canary stage, and how long the writer has waited for it. */
+    record Ending(CanaryJudge.Decision decision, long seconds) {}
+
+    private record Source(String instance, String route, String status) {}
+
+    ReplayedFleet(RecordedTrace trace, int size, long firstStep, SplittableRandom random) {
+        this.trace = trace;
+        this.instances = IntStream.range(0, size).mapToObj(i -> "i" + i).toList();
+        this.random = random;
+        this.log = new TrafficLog(firstStep);
+        store.want(guards.stream().flatMap(each -> each.selectors().stream()).toList(), List.of());
+        store.nameRequests(null, GuardMetrics.listRequestShapes(null));
+        store.passRequestsTo(new TrafficRecorder(log));
+    }
+
+    long step() {
+        return log.step();
+    }
+
+    void advanceTo(long step) {
+        while (log.step() < step) advance();
+    }
+
+    /** Returns whether a protected write would now get a canary stage. */
+    boolean allowsStage() {
+        return Visibility.of(log) == Visibility.CANARY;
+    }
+
+    /** Runs the stage of a write that changes nothing, on a random instance. */
+    Ending runStage() {
+        String canary = instances.get(random.nextInt(instances.size()));
+        TreeMap<String, ComparisonSide> sides = new TreeMap<>();
+        for (String each : instances)
+            sides.put(each, each.equals(canary) ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
+        store.compare(sides);
+        long first = log.step();
+        TrafficHistory before = analyze(sides, first).readFleetHistory();
+        CanaryJudge judge = new CanaryJudge(log);
+        while (true) {
+            int steps = (int) (log.step() - first);
+            var evidence = new StageEvidence(
+                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), STEPS.times(steps), "");
+            CanaryJudge.Decision decision = judge.decide(
+                    analyze(sides, first).review(EVALUATOR, guards, evidence, Map.of(), before),
+                    log,
+                    new CanaryJudge.Stage(Set.of(canary), first, true, steps >= CanaryRule.DEADLINE_STEPS));
+            if (decision.result() != CanaryJudge.Result.WAITING) {
+                store.compare(Map.of());
+                return new Ending(decision, STEPS.times(steps) / 1_000);
+            }
+            advance();
+        }
+    }
+
+    private StageAnalysis analyze(TreeMap<String, ComparisonSide> sides, long changedStep) {
+        long changedMillis = changedStep * STEPS.millis();
+        return new StageAnalysis(
+                store,
+                new ConnectedInstances(sides),
+                new StageReadings.Change(changedMillis, changedMillis),
+                Disturbances.NONE,
+                log.step() * STEPS.millis());
+    }
+
+    private void advance() {
+        long step = log.step();
+        for (RecordedTrace.Requests each : trace.listRequests(step)) {
+            for (long i = Math.round(each.count()); i > 0; i--) {
+                var source = new Source(instances.get(random.nextInt(instances.size())), each.route(), each.status());
+                timers.computeIfAbsent(source, RequestTimer::new).record(each.seconds(), step);
+            }
+        }
+        // The zeros of a timer that has been idle for so long would only slow the replay.
+        timers.values().removeIf(each -> step - each.usedStep > HISTORY_STEPS);
+        instances.forEach(log::noteReport);
+        timers.values().forEach(each -> each.report(store, step * STEPS.millis() + STEPS.millis() / 2));
+        log.advanceTo(step + 1);
+    }
+
+    /** The requests of one source since its last report. */
+    private static final class RequestTimer {
+        private final SeriesId countSeries;
+        private final SeriesId sumSeries;
+        private double count;
+        private double seconds;
+        private long usedStep;
+
+        RequestTimer(Source source) {
+            Map<String, String> labels = Map.of(
+                    "uri",
+                    source.route.equals(Traffic.UNMATCHED) ? "NOT_FOUND" : source.route,
+                    "status",
+                    source.status);
+            countSeries = SeriesId.of(METRIC + "_count", source.instance, labels);
+            sumSeries = SeriesId.of(METRIC + "_sum", source.instance, labels);
+        }
+
+        void record(double durationSeconds, long step) {
+            count++;
+            seconds += durationSeconds;
+            usedStep = step;
+        }
+
+        void report(SignalStore store, long millis) {
+            store.offer(APPLICATION, new Sample.Increase(countSeries, millis, count), millis);
+            store.offer(APPLICATION, new Sample.Increase(sumSeries, millis, seconds), millis);
+            count = 0;
+            seconds = 0;
+        }
+    }
+}

@@ -2,6 +2,7 @@ package dev.attune.e2e.campaign;
 
 import dev.attune.e2e.campaign.fault.ProcessFaultKind;
 import dev.attune.e2e.campaign.site.Site;
+import dev.attune.e2e.campaign.writes.WriteLoad;
 import dev.attune.e2e.workload.RecordedRun;
 import dev.attune.simulator.check.Violation;
 import java.io.IOException;
@@ -202,9 +203,12 @@ public final class Campaign implements Callable<Integer> {
             return CANNOT_RUN;
         }
         boolean preload = kinds.stream().anyMatch(each -> each.needs() == ProcessFaultKind.Needs.COMPILER);
+        List<String> nodeOptions = writes.countProtected(workload) > 0
+                ? List.of("--metric-step-ms", Integer.toString(WriteLoad.METRIC_STEP_MILLIS))
+                : List.of();
         Site site = Site.build(
                 running().resolve("site"),
-                new Site.Setup(!loopback, preload, workload == Workload.KEYS, writes.distribution));
+                new Site.Setup(!loopback, preload, workload == Workload.KEYS, writes.distribution, nodeOptions));
         RunLength extent = new RunLength(engines.size(), operations, TimeUnit.MINUTES.toNanos(minutes));
         long first = seed == null ? System.currentTimeMillis() / 1_000 : seed;
         IntFunction<Round.Name> names = i -> new Round.Name(engines.get(i % engines.size()), first + i);

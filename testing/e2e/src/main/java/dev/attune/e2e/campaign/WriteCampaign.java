@@ -26,6 +26,13 @@ final class WriteCampaign {
     int environments;
 
     @Option(
+            names = "--protected",
+            paramLabel = "N",
+            description =
+                    "For writes: how many of the environments are protected. Default: a quarter; none for deployments or with --distribution")
+    @Nullable Integer protectedCount;
+
+    @Option(
             names = "--cluster",
             paramLabel = "KIND",
             description = "For writes: ${COMPLETION-CANDIDATES}. Default: chosen by the round's seed")
@@ -90,7 +97,7 @@ final class WriteCampaign {
             var plan = new WriteRound.Plan(
                     deploys ? WriteWorkload.DEPLOYMENTS : WriteWorkload.FAULTS,
                     kind.nodes,
-                    environments,
+                    new WriteRound.Environments(environments, countProtected(options.workload)),
                     sdks,
                     possible,
                     nanos,
@@ -106,6 +113,13 @@ final class WriteCampaign {
         }
         System.out.print(summary.report());
         return summary.isClean();
+    }
+
+    /** Another distribution may lack the setting. Among short jobs, a stage rolls back good writes, because its canaries keep ending. */
+    int countProtected(Campaign.Workload workload) {
+        if (workload == Campaign.Workload.KEYS) return 0;
+        if (protectedCount != null) return protectedCount;
+        return distribution == null && workload == Campaign.Workload.WRITES ? (environments + 3) / 4 : 0;
     }
 
     /** The cycle has an odd length, so that each kind occurs on both engines. */

@@ -41,11 +41,13 @@ final class WriteRound {
     record Plan(
             WriteWorkload workload,
             int nodes,
-            int environments,
+            Environments environments,
             WriteLoad.Sdks sdks,
             List<ProcessFaultKind> faults,
             long nanos,
             long writes) {}
+
+    record Environments(int count, int protectedCount) {}
 
     WriteRound(Site site, Round.Name name, Plan plan, WriteSummary summary) {
         this.site = site;
@@ -64,7 +66,7 @@ final class WriteRound {
         try (SiteCluster cluster = new SiteCluster(site, name.engine(), directory, plan.nodes())) {
             cluster.start();
             try (WriteLoad load = new WriteLoad(site, cluster, plan.workload())) {
-                load.start(plan.environments(), plan.sdks(), name.seed());
+                load.start(plan.environments().count(), plan.environments().protectedCount(), plan.sdks(), name.seed());
                 say("histories count milliseconds from " + load.startTime());
                 row.addFaults(injectFaults(cluster, load));
                 writes = load.countWrites();
@@ -73,7 +75,9 @@ final class WriteRound {
                 for (var each : load.finish().entrySet()) {
                     row.add(each.getValue());
                     save(each.getValue(), directory.resolve(each.getKey() + ".txt"));
-                    for (Violation found : OutcomeChecker.check(each.getValue(), summary.counts()))
+                    List<Violation> own = new ArrayList<>(load.listStageViolations(each.getKey()));
+                    own.addAll(OutcomeChecker.check(each.getValue(), summary.counts()));
+                    for (Violation found : own)
                         violations.add(new Violation(found.kind(), each.getKey() + ": " + found.detail()));
                 }
             }

@@ -3,6 +3,7 @@ package dev.attune.e2e.campaign;
 import dev.attune.e2e.campaign.fault.ProcessFaultKind;
 import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.OutcomeCounts;
+import dev.attune.simulator.outcome.RecordedWrite;
 import dev.attune.simulator.outcome.WriteHistory;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
 import java.util.EnumMap;
@@ -16,6 +17,7 @@ final class WriteSummary {
     private final Map<ProcessFaultKind, Integer> faultKinds = new EnumMap<>(ProcessFaultKind.class);
     private final Map<Violation.Kind, Integer> violationKinds = new EnumMap<>(Violation.Kind.class);
 
+    private final Map<Outcome, Integer> stages = new EnumMap<>(Outcome.class);
     private final OutcomeCounts counts = new OutcomeCounts();
 
     /** The rounds on one kind of cluster. */
@@ -26,6 +28,9 @@ final class WriteSummary {
 
         void add(WriteHistory history) {
             history.writes().forEach(each -> outcomes.merge(each.response().outcome(), 1, Integer::sum));
+            for (RecordedWrite each : history.writes())
+                if (each.mode() == RecordedWrite.Mode.PROTECTED)
+                    stages.merge(each.response().outcome(), 1, Integer::sum);
         }
 
         void addFaults(Map<ProcessFaultKind, Integer> counts) {
@@ -65,7 +70,8 @@ final class WriteSummary {
                 text.append(" | ").append(row.outcomes.getOrDefault(each, 0));
             text.append(" | " + row.faults + " | " + row.violations + " |\n");
         });
-        return text + counts.describe() + "\nFaults: " + (faultKinds.isEmpty() ? "none" : faultKinds) + "\nViolations: "
+        return text + counts.describe() + "\nWrites with a canary stage: " + (stages.isEmpty() ? "none" : stages)
+                + "\nFaults: " + (faultKinds.isEmpty() ? "none" : faultKinds) + "\nViolations: "
                 + (isClean() ? "none" : violationKinds) + "\n";
     }
 }

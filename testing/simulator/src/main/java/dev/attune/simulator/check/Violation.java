@@ -89,6 +89,10 @@ public record Violation(Kind kind, String detail) {
         GOOD_WRITE_FAILED,
         /** A write stayed open after the faults had stopped (R13). */
         NEVER_ENDED,
+        /** The write of a protected environment waited for a person. */
+        WRITE_PAUSED,
+        /** Two writes of a protected environment were on the canaries of one application at the same time. */
+        CANARIES_OVERLAP,
         /** The history of a file contradicts a response (R13). */
         VIEWS_DIFFER,
         /** A file stayed locked after the faults had stopped (R13). */

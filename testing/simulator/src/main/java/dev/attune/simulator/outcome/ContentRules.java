@@ -47,7 +47,7 @@ final class ContentRules {
         for (ListedRelease release : writes.file().releases()) {
             List<RecordedWrite> authors = released.getOrDefault(release.number(), List.of());
             RecordedWrite creator = byId.get(release.write());
-            if (creator != null && creator.mode() == RecordedWrite.Mode.ROLLOUT) addRollout(creator);
+            if (creator != null && creator.mode().isRollout()) addRollout(creator);
             authors.forEach(this::replay);
             if (!authors.isEmpty()) compare(release.values(), authors, "release " + release.number());
         }

@@ -2,7 +2,6 @@ package dev.attune.simulator.outcome;
 
 import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.InstanceEvent.Kind;
-import dev.attune.simulator.outcome.RecordedWrite.Mode;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
 import java.util.Collections;
 import java.util.List;
@@ -41,10 +40,9 @@ final class FailureRules {
         Optional<Excuse> shared = excuseSharedUpdate(write, blamed);
         if (write.response().outcome() != Outcome.REFUSED && shared.isPresent()) return shared;
         // A rollout fails if an instance comes back without what it had accepted.
-        if (write.mode() == Mode.ROLLOUT
-                && evidence.hasEvent(blamed, Kind.CRASHED, write.startMillis(), write.endMillis()))
+        if (write.mode().isRollout() && evidence.hasEvent(blamed, Kind.CRASHED, write.startMillis(), write.endMillis()))
             return Optional.of(Excuse.RESTART_IN_ROLLOUT);
-        return write.mode() == Mode.ROLLOUT && mayHaveLostGoodbye(blamed, write)
+        return write.mode().isRollout() && mayHaveLostGoodbye(blamed, write)
                 ? Optional.of(Excuse.LOST_GOODBYE)
                 : Optional.empty();
     }
@@ -88,7 +86,7 @@ final class FailureRules {
         // A rollout needs every instance, and any other write one of each application.
         List<String> needed = writes.file().readers().stream()
                 .map(evidence::listInstances)
-                .filter(all -> write.mode() == Mode.ROLLOUT || Collections.disjoint(all, agreed))
+                .filter(all -> write.mode().isRollout() || Collections.disjoint(all, agreed))
                 .flatMap(List::stream)
                 .filter(each -> !agreed.contains(each))
                 .toList();

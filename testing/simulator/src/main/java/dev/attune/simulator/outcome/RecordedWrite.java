@@ -30,7 +30,13 @@ public record RecordedWrite(
         IMMEDIATE,
         ROLLBACK,
         CANARY_RELEASE,
-        ROLLOUT;
+        ROLLOUT,
+        /** A checked write that a protected environment took through a canary. */
+        PROTECTED;
+
+        boolean isRollout() {
+            return this == ROLLOUT || this == PROTECTED;
+        }
 
         boolean mayBeUrgent() {
             return this == IMMEDIATE || this == ROLLBACK;

@@ -39,11 +39,11 @@ final class SuccessRules {
             return;
         }
         if (write.response().applied() > applied.size())
-            writes.counts().count(write.mode() == Mode.ROLLOUT ? Excuse.RESTART_IN_ROLLOUT : Excuse.EARLIER_SDK);
+            writes.counts().count(write.mode().isRollout() ? Excuse.RESTART_IN_ROLLOUT : Excuse.EARLIER_SDK);
         for (String application : writes.file().readers()) {
             List<String> instances = evidence.listInstances(application);
             if (!Collections.disjoint(instances, counted)) {
-                if (write.mode() == Mode.ROLLOUT
+                if (write.mode().isRollout()
                         && Collections.disjoint(instances, applied)
                         && Collections.disjoint(instances, conditions.earlierSdks())) checkDeaths(write, instances);
                 continue;
@@ -56,7 +56,7 @@ final class SuccessRules {
 
     /** Without receipts, a start can look like a switch. For a fatal value, only a reconnection excuses that. */
     private boolean mayConfirmByStart(String instance, RecordedWrite write) {
-        if (write.mode() == Mode.ROLLOUT) return true;
+        if (write.mode().isRollout()) return true;
         return conditions.earlierSdks().contains(instance)
                 && (!RecordingApplication.isFatal(write.values())
                         || evidence.wasCutOff(instance, write)
@@ -145,7 +145,7 @@ final class SuccessRules {
         boolean reached = evidence.find(write, Kind.APPLYING).contains(instance);
         // A stop withdraws a vote. After the commit, the response must name an application that has left.
         if (evidence.hasEvent(instance, Kind.STOPPED, write.startMillis(), write.latestEndMillis())) {
-            if (!reached || write.mode() == Mode.ROLLOUT) return Optional.of(Excuse.STARTED_OR_STOPPED);
+            if (!reached || write.mode().isRollout()) return Optional.of(Excuse.STARTED_OR_STOPPED);
             if (!write.response().outcome().isFinal()) return Optional.of(Excuse.LOST_RESPONSE);
         }
         // After a concurrent write, the vote is repeated without the instances that have crashed in between.

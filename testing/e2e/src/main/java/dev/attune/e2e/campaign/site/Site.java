@@ -38,8 +38,10 @@ public final class Site {
      * @param preload whether clocks can be moved and disks stalled, which needs a C compiler
      * @param tls whether clients use TLS
      * @param distribution the unpacked distribution whose server runs; null for this build
+     * @param options further options of every node
      */
-    public record Setup(boolean enclosed, boolean preload, boolean tls, @Nullable Path distribution) {}
+    public record Setup(
+            boolean enclosed, boolean preload, boolean tls, @Nullable Path distribution, List<String> options) {}
 
     private Site(
             List<Host> hosts,
@@ -152,6 +154,7 @@ public final class Site {
                 host.address() + ":" + host.peerPort()));
         arguments.addAll(setup.tls() ? certificate.options() : List.of("--plain-http"));
         if (setup.tls() || setup.enclosed()) arguments.addAll(certificate.peerOptions());
+        arguments.addAll(setup.options());
         arguments.addAll(further);
         List<String> jvm = new ArrayList<>(classes.jvm());
         jvm.add("-Xmx512m");

@@ -37,10 +37,10 @@ final class EnvironmentLoad {
     private final List<Future<?>> writers = new ArrayList<>();
     private Map<String, Map<String, String>> canaries = Map.of();
 
-    EnvironmentLoad(WorkloadContext context, ExecutorService threads, String environment, long seed) {
+    EnvironmentLoad(WorkloadContext context, ExecutorService threads, EnvironmentLog log, long seed) {
         this.context = context;
         this.threads = threads;
-        this.log = new EnvironmentLog(environment);
+        this.log = log;
         this.random = new Random(seed);
     }
 
@@ -48,7 +48,7 @@ final class EnvironmentLoad {
         return log;
     }
 
-    /** Creates the files and starts the instances. In half of the environments, they have faults of their own. */
+    /** Creates the files and starts the instances. In protected environments and half of the others, they have faults of their own. */
     void prepare(WriteLoad.Sdks sdks) throws IOException, InterruptedException, TimeoutException {
         for (WorkloadFile file : WorkloadFile.values()) {
             createWriter().create(file);
@@ -56,9 +56,11 @@ final class EnvironmentLoad {
                 context.call("PUT", file.toPath(log.environment()) + "/settings", "{\"public\": true}");
         }
         if (random.nextBoolean()) addCanaryRule();
-        boolean faulty = random.nextBoolean();
+        boolean faulty = random.nextBoolean() || log.isProtected();
         for (String application : WorkloadFile.SHARED.readers()) {
-            for (int number = 1 + random.nextInt(3); number > 0; number--) {
+            // A canary stage needs two instances.
+            int count = log.isProtected() ? 2 + random.nextInt(2) : 1 + random.nextInt(3);
+            for (int number = count; number > 0; number--) {
                 Optional<SdkVersion> earlier = sdks.drawEarlier(random);
                 String name = application + "/" + application + "-" + number + (earlier.isPresent() ? EARLIER : "");
                 var instance = new SupervisedInstance(
@@ -75,6 +77,11 @@ final class EnvironmentLoad {
                 throw new TimeoutException("the instances did not start");
             context.pause(200);
         }
+        if (log.isProtected()) context.call("PUT", toPath("/settings"), "{\"protect\": true}");
+    }
+
+    private String toPath(String rest) {
+        return "/api/v1/envs/" + log.environment() + rest;
     }
 
     /** Gives one application another key in the shared file, if the server lets a rule follow its file. */
@@ -122,6 +129,11 @@ final class EnvironmentLoad {
         for (WorkloadFile file : WorkloadFile.values())
             files.add(reader.readFile(
                     file, !createWriter().writeLast(file), file == WorkloadFile.SHARED ? canaries : Map.of()));
+        // This finds the stages of the writers whose responses were lost.
+        if (log.isProtected())
+            log.stages()
+                    .observeAll(context.call("GET", toPath("/rollouts?limit=500"), "")
+                            .path("rollouts"));
         long deadline = context.nowMillis() + CONVERGENCE_MILLIS;
         while (true) {
             var states = reader.readInstances(instances);

@@ -15,15 +15,26 @@ final class EnvironmentLog {
     private final List<RecordedWrite> writes = new ArrayList<>();
     private final List<InstanceEvent> events = new ArrayList<>();
     private final Map<String, Map.Entry<String, String>> lastEdits = new HashMap<>();
+    private final CanaryStages stages = new CanaryStages();
+    private final boolean isProtected;
     private long lastNumber;
     private long decided;
 
-    EnvironmentLog(String environment) {
+    EnvironmentLog(String environment, boolean isProtected) {
+        this.isProtected = isProtected;
         this.environment = environment;
     }
 
     String environment() {
         return environment;
+    }
+
+    boolean isProtected() {
+        return isProtected;
+    }
+
+    CanaryStages stages() {
+        return stages;
     }
 
     synchronized long nextNumber() {
@@ -40,7 +51,7 @@ final class EnvironmentLog {
     }
 
     synchronized List<RecordedWrite> writes() {
-        return List.copyOf(writes);
+        return writes.stream().map(stages::classify).toList();
     }
 
     synchronized List<InstanceEvent> events() {

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 /** One user who writes the files of an environment with default options, and waits for each outcome. Not thread-safe. */
 final class RandomWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String AWAITS_CANARY = "An earlier write is being tested on a canary";
     private static final long RETRY_MILLIS = 300;
 
     private final WorkloadContext context;
@@ -62,7 +63,7 @@ final class RandomWriter {
 
     /** Returns whether the file accepts a good value again. That write also waits for all earlier ones. */
     boolean writeLast(WorkloadFile file) throws InterruptedException {
-        while (set(file, file.keys().get(0), createValue(ValueEffect.GOOD)) != Outcome.RELEASED) {
+        while (set(file, file.keys().get(0), createValue(ValueEffect.GOOD), log.isProtected()) != Outcome.RELEASED) {
             if (context.isOverdue()) return false;
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
         }
@@ -98,13 +99,18 @@ final class RandomWriter {
     }
 
     private Outcome set(WorkloadFile file, String key, String value) throws InterruptedException {
+        return set(file, key, value, false);
+    }
+
+    private Outcome set(WorkloadFile file, String key, String value, boolean skipsCanary) throws InterruptedException {
         log.recordEdit(file, key, value);
         return write(
                 value,
                 Mode.CHECKED,
                 file,
                 Map.of(key, value),
-                new Request("PUT", toPath(file, "/keys/" + key, value), value));
+                new Request(
+                        "PUT", toPath(file, "/keys/" + key, value) + (skipsCanary ? "&strategy=checked" : ""), value));
     }
 
     private Outcome put(WorkloadFile file, String value) throws InterruptedException {
@@ -197,6 +203,10 @@ final class RandomWriter {
         RestClient node = context.drawNode(random);
         long startMillis = context.nowMillis();
         WriteResponse response = send(node, mode, file, request);
+        // The CLI waits for its turn in this way. In the other workload, a busy write is no failure.
+        while (context.workload() == WriteWorkload.DEPLOYMENTS
+                && response.text().contains(AWAITS_CANARY)
+                && !context.isOverdue()) response = send(node, mode, file, request);
         log.add(new RecordedWrite(id, mode, file.address(), values, startMillis, context.nowMillis(), response));
         if (response.outcome() == Outcome.BUSY || response.outcome() == Outcome.UNKNOWN)
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
@@ -212,11 +222,23 @@ final class RandomWriter {
                 return follow(body.path("number").asText(), "", file);
             if (response.statusCode() != 202) return ResponseReader.readWrite(response, body, file);
             String rollout = response.headers().firstValue("Attune-Rollout").orElseThrow();
+            if (log.isProtected()) observeRollouts();
             return follow(rollout.substring(rollout.indexOf('/') + 1), ResponseReader.readNotes(response), file);
         } catch (ConnectException e) {
             return WriteResponse.of(Outcome.BUSY, "", "the node is down");
         } catch (IOException e) {
             return WriteResponse.of(Outcome.UNKNOWN, "", e.toString());
+        }
+    }
+
+    private void observeRollouts() throws InterruptedException {
+        try {
+            JsonNode list = context.drawNode(random)
+                    .withTimeout(Duration.ofSeconds(2))
+                    .json("GET", toRolloutsPath() + "?limit=10", "");
+            log.stages().observeAll(list.path("rollouts"));
+        } catch (IOException e) {
+            // The write's own outcome does not depend on this request.
         }
     }
 
@@ -233,6 +255,7 @@ final class RandomWriter {
                     return WriteResponse.of(Outcome.UNKNOWN, "", "rollout " + number + " is deleted");
                 last = response.body();
                 JsonNode rollout = JSON.readTree(last);
+                log.stages().observe(rollout);
                 if (rollout.path("ended").asBoolean()) return ResponseReader.readRollout(rollout, notes, file);
                 // A stage whose canaries keep stopping waits for its operator.
                 if (rollout.path("paused").asBoolean()) context.drawNode(random).call("POST", path + "/abort", "");

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -20,6 +21,9 @@ import java.util.function.Predicate;
 /** One client with one subscription. {@link SdkVersion} loads it beside any released SDK, so its signatures have only types of the JDK. */
 public final class SdkSubscription
         implements Predicate<BiConsumer<Map<String, String>, Boolean>>, BooleanSupplier, AutoCloseable {
+    private static final int REQUESTS_PER_REPORT = 100;
+
+    private final boolean servesRequests;
     private final AttuneClient client;
     private final InstanceSpec instance;
     private final ConfigParticipant participant;
@@ -32,6 +36,7 @@ public final class SdkSubscription
      * Starts to connect.
      *
      * @param address {@code ENVIRONMENT/APPLICATION/ID}
+     * @param servesRequests whether it reports HTTP requests, which all succeed
      * @param validate returns the reason to reject the changed values, or an empty text
      * @param apply returns why the changed values failed, or an empty text
      */
@@ -39,15 +44,18 @@ public final class SdkSubscription
             List<String> endpoints,
             String token,
             String address,
+            boolean servesRequests,
             Function<Map<String, String>, String> validate,
             Function<Map<String, String>, String> apply) {
         this.apply = apply;
+        this.servesRequests = servesRequests;
         String[] names = address.split("/", -1);
         instance = InstanceSpec.of(names[2], names[0], names[1]);
         client = AttuneClient.builder()
                 .endpoints(endpoints)
                 .token(token)
                 .snapshotDirectory(null)
+                .signalInterval(Duration.ofMillis(WriteLoad.METRIC_STEP_MILLIS))
                 .startTimeout(Duration.ofMinutes(1))
                 .build();
         participant = new ConfigParticipant() {
@@ -88,7 +96,16 @@ public final class SdkSubscription
         if (first.files().isEmpty()) return false;
         load.accept(select(first, first.keys().keySet()), config.appliedCount() > 1);
         starting.close();
+        if (servesRequests) serveRequests(config);
         return true;
+    }
+
+    /** The SDK calls a source once per report, so the requests need no thread. */
+    private static void serveRequests(Config config) {
+        var requests = config.signals().timer("http.server.requests", "uri", "/order", "status", "200");
+        var unused = config.signals().source(report -> {
+            for (int i = 0; i < REQUESTS_PER_REPORT; i++) requests.record(20 + i % 10, TimeUnit.MILLISECONDS);
+        });
     }
 
     private static Map<String, String> select(ConfigSnapshot snapshot, Set<String> keys) {

@@ -48,10 +48,11 @@ public final class SdkVersion {
             List<String> endpoints,
             String token,
             String address,
+            boolean servesRequests,
             Function<Map<String, String>, String> validate,
             Function<Map<String, String>, String> apply)
             throws ReflectiveOperationException {
-        Object client = subscriptions.newInstance(endpoints, token, address, validate, apply);
+        Object client = subscriptions.newInstance(endpoints, token, address, servesRequests, validate, apply);
         return new Client(
                 (Predicate<BiConsumer<Map<String, String>, Boolean>>) client, (BooleanSupplier) client, (AutoCloseable)
                         client);

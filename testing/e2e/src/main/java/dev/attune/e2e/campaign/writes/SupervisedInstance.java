@@ -82,6 +82,7 @@ final class SupervisedInstance {
                 context.workload() == WriteWorkload.DEPLOYMENTS ? context.listEndpoints() : sockets.endpoints(),
                 context.token(),
                 log.environment() + "/" + name,
+                log.isProtected(),
                 process::validate,
                 process::apply);
         try {

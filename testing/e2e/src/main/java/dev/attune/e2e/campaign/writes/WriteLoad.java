@@ -3,6 +3,7 @@ package dev.attune.e2e.campaign.writes;
 import dev.attune.e2e.campaign.site.Site;
 import dev.attune.e2e.campaign.site.SiteCluster;
 import dev.attune.e2e.campaign.site.StoreAccess;
+import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.RunConditions.FaultPeriod;
 import dev.attune.simulator.outcome.WriteHistory;
 import dev.attune.simulator.outcome.WriteWorkload;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class WriteLoad implements StoreAccess, AutoCloseable {
     // The SDK would log each bad value. A logger keeps its level only while it is referenced.
     private static final Logger SDK_LOG = Logger.getLogger("dev.attune.client");
+    /** The metric step of the nodes, if an environment is protected. A canary stage then takes 4.5 seconds. */
+    public static final int METRIC_STEP_MILLIS = 500;
+
     private static final int REVISIONS_KEPT = 100;
     // After a fault, a node may have to start and catch up, and the cluster to elect a leader.
     private static final long RECOVERY_MILLIS = 20_000;
@@ -56,12 +60,18 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
         this.context = new WorkloadContext(site, cluster, workload);
     }
 
-    /** Creates the environments on a healthy cluster, and starts to write. */
-    public void start(int count, Sdks sdks, long seed) throws InterruptedException, ExecutionException {
+    /**
+     * Creates the environments on a healthy cluster, and starts to write.
+     *
+     * @param protectedCount how many of them are protected
+     */
+    public void start(int count, int protectedCount, Sdks sdks, long seed)
+            throws InterruptedException, ExecutionException {
         Random random = new Random(seed);
         List<Callable<Boolean>> preparations = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
-            EnvironmentLoad environment = new EnvironmentLoad(context, threads, "env" + i, random.nextLong());
+            EnvironmentLog log = new EnvironmentLog("env" + i, i <= protectedCount);
+            EnvironmentLoad environment = new EnvironmentLoad(context, threads, log, random.nextLong());
             environments.add(environment);
             preparations.add(() -> {
                 environment.prepare(sdks);
@@ -112,6 +122,15 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
         for (var each : pending.entrySet())
             histories.put(each.getKey(), each.getValue().get());
         return histories;
+    }
+
+    /** Returns the violations that the rollouts of an environment have shown. Call it after {@link #finish}. */
+    public List<Violation> listStageViolations(String environment) {
+        return environments.stream()
+                .map(EnvironmentLoad::log)
+                .filter(each -> each.environment().equals(environment))
+                .flatMap(each -> each.stages().listViolations().stream())
+                .toList();
     }
 
     @Override

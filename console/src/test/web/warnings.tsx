@@ -37,3 +37,26 @@ test("an accepted vote with a warning does not look clean", () => {
   match(render(<Forecast vote={{ ...vote, forecast: [{ ...row, detailWarns: true }] }} />), /data-tone="warning"/);
   match(render(<Forecast vote={{ ...vote, codedWarnings }} />), /data-tone="warning".*matches nothing/s);
 });
+
+test("a protected write waits for its turn, shows its canary, and says what that could not judge", async (context) => {
+  const busy = { code: "OVERLOADED", detail: "An earlier write is being tested on a canary (rollout 6 by bo)." };
+  const rollout = { number: 7, step: 2, onInconclusive: "proceed" };
+  const responses = [
+    new Response(JSON.stringify(busy), { status: 429 }),
+    new Response("{}", { status: 202, headers: { "Attune-Rollout": "prod/7" } }),
+    new Response(JSON.stringify({ ...rollout, phase: "STAGE" })),
+    new Response(JSON.stringify({ ...rollout, phase: "COMMITTED", ended: true, reason: "could not judge shop" })),
+  ];
+  const shown: string[] = [];
+  context.mock.method(globalThis, "fetch", () => {
+    shown.push(render(<ToastHost />));
+    return Promise.resolve(responses.shift());
+  });
+
+  await call("PUT", "/file");
+
+  match(shown[1]!, /Waiting for the canary of an earlier write/);
+  match(shown[3]!, /Testing the write on a canary \(rollout 7\)/);
+  match(render(<ToastHost />), /could not judge shop/);
+  doesNotMatch(render(<ToastHost />), /Testing the write/);
+});

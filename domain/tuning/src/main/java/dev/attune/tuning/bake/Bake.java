@@ -18,6 +18,7 @@ public final class Bake {
     public static final int DEFAULT_STEPS = 30;
 
     private static final int WRITES_MAX = 50;
+    private static final int PROMPT_STEPS = 3;
     private static final int DAY_STEPS = 24 * TrafficLog.HOUR_STEPS;
     private static final long OPEN = Long.MAX_VALUE;
     private static final long NEVER = Long.MAX_VALUE;
@@ -32,6 +33,7 @@ public final class Bake {
     private long repairStep = NEVER;
     private boolean repairHasHelped;
     private long checkedStep;
+    private boolean clearsEarlierWrites;
 
     /**
      * @param step when it took effect, or began
@@ -131,6 +133,14 @@ public final class Bake {
             verdicts.put(oldest, BakeVerdict.notJudged("too many writes followed it"));
     }
 
+    /**
+     * Sets whether a write after which clear harm begins within 30 seconds is its only suspect, if the others had run for two minutes by then. A
+     * protected environment needs that, or its undo would be off on every busy day.
+     */
+    public void clearEarlierWrites(boolean clears) {
+        clearsEarlierWrites = clears;
+    }
+
     /** Returns whether a step has finished since the last {@link #check}. */
     public boolean isDue(long step) {
         return step > checkedStep;
@@ -190,14 +200,21 @@ public final class Bake {
         boolean isOld = !repairHasHelped || !found.harm().instances().isEmpty();
         boolean followsUndo = repairStep != NEVER && isOld && !hasWriteSinceRepair();
         Set<Long> suspects = new LinkedHashSet<>(finding == null ? List.of() : finding.suspects);
-        writes.forEach((number, write) -> {
-            if (!write.repairs && write.step <= onset && onset < write.endStep) suspects.add(number);
-        });
+        suspects.addAll(listSuspects(found.harm(), onset));
         if (suspects.isEmpty() && !followsUndo) return;
         finding = new Finding(found.harm(), List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
         suspects.forEach(each -> markWorse(each, found.harm().describe()));
         if (followsUndo) markRepairsFailed(found.harm());
         else repairStep = NEVER;
+    }
+
+    private List<Long> listSuspects(Harm harm, long onset) {
+        Map<Long, Write> before = new LinkedHashMap<>(writes);
+        before.values().removeIf(each -> each.repairs || each.step > onset || onset >= each.endStep);
+        long latest = before.values().stream().mapToLong(Write::step).max().orElse(onset);
+        if (clearsEarlierWrites && harm.sure() && onset - latest <= PROMPT_STEPS)
+            before.values().removeIf(each -> each.endStep != OPEN && each.step <= latest - HarmRule.LASTING_STEPS);
+        return List.copyOf(before.keySet());
     }
 
     private void follow(Finding open, TrafficLog log, List<Period> steps, Deaths deaths) {

@@ -16,9 +16,9 @@ public final class CanaryRule {
     private final Reference reference;
     private List<Period> steps = List.of();
 
-    /** Takes the time until now as the reference. */
-    public CanaryRule(TrafficLog log) {
-        reference = log.readReference(log.step());
+    /** Takes the time before a recent step as the reference. */
+    public CanaryRule(TrafficLog log, long step) {
+        reference = log.readReference(step);
     }
 
     /** Reads the steps since the canaries got the value. The log retains them only if this is called in each step. */

@@ -37,9 +37,9 @@ public final class CanaryJudge {
      */
     public record Stage(Set<String> canaries, long changedStep, boolean hasHistory, boolean isOverdue) {}
 
-    /** Begins when the first canary gets the value. */
-    public CanaryJudge(TrafficLog log) {
-        rule = new CanaryRule(log);
+    /** @param startStep when the stage began. The log may already show its effect */
+    public CanaryJudge(TrafficLog log, long startStep) {
+        rule = new CanaryRule(log, startStep);
     }
 
     /** Decides from the guards' review. Must be called once in each step. */

@@ -83,6 +83,13 @@ final class CanaryJudgeTest {
     }
 
     @Test
+    void harmThatBeganBeforeTheFirstLook_isNoEarlierIncident() {
+        SimulatedShop shop = shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4))).afterDeployment();
+
+        assertThat(shop.runProtected(40).result()).isEqualTo(Result.FAILED);
+    }
+
+    @Test
     void quietApplication_isNotWaitedFor() {
         SimulatedShop shop = shop(0.03, x -> {});
 

@@ -122,12 +122,18 @@ final class SimulatedShop {
 
     /** Runs the stage of a protected write until it is decided. */
     CanaryJudge.Decision runProtected() {
+        return runProtected(0);
+    }
+
+    /** @param delaySeconds how late the leader notices the stage */
+    CanaryJudge.Decision runProtected(int delaySeconds) {
         TrafficLog log = new TrafficLog(step());
         store.passRequestsTo(new TrafficRecorder(log));
         while (now < 0) advance(log);
         TrafficHistory before = analyze().readFleetHistory();
-        CanaryJudge judge = new CanaryJudge(log);
         long changedStep = step();
+        while (now < delaySeconds) advance(log);
+        CanaryJudge judge = new CanaryJudge(log, changedStep);
         var evaluator = new StageEvaluator(
                 StageEvaluator.DEFAULT.alpha(),
                 Steps.DEFAULT.times(CanaryRule.STAGE_STEPS),

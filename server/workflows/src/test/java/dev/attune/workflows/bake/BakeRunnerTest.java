@@ -1,5 +1,6 @@
 package dev.attune.workflows.bake;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static dev.attune.workflows.bake.BakeFixture.ADA;
 import static dev.attune.workflows.bake.BakeFixture.BO;
 import static dev.attune.workflows.bake.BakeFixture.ORDERS;
@@ -89,6 +90,19 @@ final class BakeRunnerTest {
         leader.pass(90);
 
         assertThat(leader.readResults(write)).singleElement().asString().startsWith("orders worse");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, true", "60, false"})
+    void protectedEnvironment_undoesPromptHarm_ifTheEarlierWriteHasRunForTwoMinutes(int seconds, boolean undone) {
+        leader.protect();
+        long earlier = leader.set(BO, "other", "2");
+        leader.pass(seconds);
+        long write = leader.set(ADA, "status", "500");
+        leader.pass(90);
+
+        assertThat(leader.readWrite(write).undone() != null).isEqualTo(undone);
+        assertThat(leader.readWrite(earlier).undone()).isNull();
     }
 
     @Test

@@ -87,7 +87,7 @@ final class ReplayedFleet {
         store.compare(sides);
         long first = log.step();
         TrafficHistory before = analyze(sides, first).readFleetHistory();
-        CanaryJudge judge = new CanaryJudge(log);
+        CanaryJudge judge = new CanaryJudge(log, log.step());
         while (true) {
             int steps = (int) (log.step() - first);
             var evidence = new StageEvidence(

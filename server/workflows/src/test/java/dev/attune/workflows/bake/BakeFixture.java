@@ -5,6 +5,7 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.BakeSettings;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
@@ -134,6 +135,11 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
 
     void setBake(BakeSettings bake) {
         settings.put(ADA, "prod", new EnvironmentSettings(0, null, 0, 0, null, false, null, null, null, bake));
+    }
+
+    void protect() {
+        var delivery = new DeliveryDefaults(null, 2, true);
+        settings.put(ADA, "prod", new EnvironmentSettings(0, null, 0, 0, null, false, delivery, null, null, null));
     }
 
     long set(Principal author, String key, String value) {

@@ -55,8 +55,8 @@ final class RunningWrite {
                     progress.phase().equals("ABORTED") ? "Nothing was published: " : "The release was rolled back: ";
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, outcome + progress.reason());
         }
-        if ((rollout.restarts() != null || CanaryProgress.isProtected(rollout))
-                && !progress.reason().isEmpty()) messages.accept("warning: " + progress.reason());
+        String gaps = rollout.restarts() != null || CanaryProgress.isProtected(rollout) ? progress.reason() : "";
+        if (!gaps.isEmpty()) messages.accept("warning: " + gaps);
         Map<String, Integer> states = Objects.requireNonNullElse(rollout.states(), Map.of());
         if (states.containsKey("LOST"))
             for (var each : client.get(
@@ -64,7 +64,7 @@ final class RunningWrite {
                             RolloutInstanceList.class)
                     .body()
                     .instances())
-                if (each.left() == null)
+                if (each.left() == null && !gaps.contains(each.application() + "/" + each.id() + " "))
                     messages.accept("warning: no response from " + each.application() + "/" + each.id()
                             + ", which will get the release later");
         return "applied on " + states.getOrDefault("APPLIED", 0) + " of "

@@ -54,6 +54,8 @@ final class ProtectionRules {
     private static RuleList.Entry describe(String name, TrafficSurvey.Application application) {
         String gap = application.findGap().orElse(null);
         if (gap == null) return toEntry(name, true, "a canary and the bake time");
+        if (application.instances() == 0)
+            return toEntry(name, false, "it has no connected instance; applications that import its files test them");
         boolean reports = application.visibility() != Visibility.NO_REPORTS;
         return toEntry(name, reports, (reports ? "only the bake time: it " : "it ") + gap);
     }

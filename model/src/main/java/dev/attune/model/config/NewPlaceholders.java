@@ -47,6 +47,14 @@ public final class NewPlaceholders {
         return found;
     }
 
+    /** Works like the other method, but takes every name that is set for a secret. */
+    public static Set<String> find(
+            Collection<Map.Entry<String, String>> before,
+            Collection<Map.Entry<String, String>> after,
+            Predicate<String> isSet) {
+        return find(before, after, isSet, name -> true);
+    }
+
     /** A misspelled name stays in the value as text, which no check would reject. */
     private static boolean lacksName(String value, Predicate<String> isSet) {
         return SIMPLE.matcher(value)

@@ -2,9 +2,12 @@ package dev.attune.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Splits a command line into arguments by the rules of the Microsoft C runtime, which Windows shells quote for. */
 final class WindowsCommandLine {
+    private static final Pattern SINGLE_QUOTE = Pattern.compile("(^|\\s)'");
+
     private WindowsCommandLine() {}
 
     static List<String> split(String line) {
@@ -15,6 +18,11 @@ final class WindowsCommandLine {
             else at = readWord(line, at, words);
         }
         return words;
+    }
+
+    /** Returns whether a word begins with a single quote, as when a line for Bash is pasted into the Command Prompt. */
+    static boolean hasSingleQuotes(String line) {
+        return SINGLE_QUOTE.matcher(line.replaceAll("\"[^\"]*\"", "_")).find();
     }
 
     /** Adds the word that begins at {@code start}, and returns the position after it. */

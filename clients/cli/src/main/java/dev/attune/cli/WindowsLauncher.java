@@ -1,5 +1,6 @@
 package dev.attune.cli;
 
+import dev.attune.cli.output.Terminal;
 import dev.attune.cli.output.WindowsConsole;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,15 @@ public final class WindowsLauncher {
     private WindowsLauncher() {}
 
     public static void main(String[] unused) throws ReflectiveOperationException {
-        List<String> words = WindowsCommandLine.split(System.getenv().getOrDefault(COMMAND_LINE, ""));
+        String line = System.getenv().getOrDefault(COMMAND_LINE, "");
+        Terminal terminal = WindowsConsole.open();
+        if (WindowsCommandLine.hasSingleQuotes(line))
+            terminal.say(
+                    "warning: on Windows, single quotes are part of the text. To quote an argument, use double quotes.");
+        List<String> words = WindowsCommandLine.split(line);
         String program = words.isEmpty() ? null : PROGRAMS.get(words.get(0));
         if (program == null) {
-            AttuneCli.runAndExit(words.toArray(String[]::new), WindowsConsole.open());
+            AttuneCli.runAndExit(words.toArray(String[]::new), terminal);
             return;
         }
         Object arguments = words.subList(1, words.size()).toArray(String[]::new);

@@ -20,6 +20,13 @@ final class WindowsCommandLineTest {
     }
 
     @Test
+    void singleQuotes_areNoticedOnlyAtTheStartOfAWord() {
+        assertThat(WindowsCommandLine.hasSingleQuotes("put a --text 'b=1'")).isTrue();
+        assertThat(WindowsCommandLine.hasSingleQuotes("set a it's \"'b'\" -m \"the 'c' key\""))
+                .isFalse();
+    }
+
+    @Test
     void doubledQuoteInsideQuotes_isAQuote() {
         assertThat(WindowsCommandLine.split("\"say \"\"a b\"\"\" c")).containsExactly("say \"a b\"", "c");
     }

@@ -116,7 +116,7 @@ public final class MvRevisionStore implements RevisionStore {
             Path file = directory.resolve(FILE);
             if (Files.exists(file) && !trust.trusted()) {
                 throw new DamagedStoreException(
-                        file + " was open when the machine went down; what was not synced may be missing", null);
+                        file + " was not closed; if the machine went down, data may be missing", null);
             }
             trust.markOpen();
             MvRevisionStore store = open(file, options, room, lock, trust);

@@ -119,7 +119,7 @@ final class WindowsIT {
         }
     }
 
-    /** Runs the page's commands with the changes that it names for Windows. The application starts once its token exists. */
+    /** Runs the page's commands without their comments. The application starts once its token exists. */
     private void followGettingStarted() throws Exception {
         List<String> commands = Page.named("docs/start/getting-started.md").commands().stream()
                 .filter(command -> command.matches("attune (?!server).*"))
@@ -139,8 +139,7 @@ final class WindowsIT {
 
     private String runFromPage(String command) {
         try {
-            ProcessResult result =
-                    prompt(command.replace('\'', '"').replaceFirst(" +#.*", "")).run();
+            ProcessResult result = prompt(command.replaceFirst(" +#.*", "")).run();
             assertThat(result.code()).as(result.text()).isEqualTo(command.endsWith("exits with code 1") ? 1 : 0);
             return result.text();
         } catch (IOException | InterruptedException e) {

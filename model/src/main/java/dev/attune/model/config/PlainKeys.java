@@ -2,11 +2,11 @@ package dev.attune.model.config;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -26,8 +26,8 @@ public final class PlainKeys {
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final int DEPTH_MAX = 16;
 
-    private final Map<String, List<String>> valuesByName = new HashMap<>();
-    private final Map<String, Boolean> results = new HashMap<>();
+    private final Map<String, List<String>> valuesByName = new TreeMap<>();
+    private final Map<String, Boolean> results = new TreeMap<>();
     private final Predicate<String> isSetByHost;
 
     /**

@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -81,7 +82,7 @@ final class ReplayedFleet {
     /** Runs the stage of a write that changes nothing, on a random instance. */
     Ending runStage() {
         String canary = instances.get(random.nextInt(instances.size()));
-        TreeMap<String, ComparisonSide> sides = new TreeMap<>();
+        SortedMap<String, ComparisonSide> sides = new TreeMap<>();
         for (String each : instances)
             sides.put(each, each.equals(canary) ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
         store.compare(sides);
@@ -104,7 +105,7 @@ final class ReplayedFleet {
         }
     }
 
-    private StageAnalysis analyze(TreeMap<String, ComparisonSide> sides, long changedStep) {
+    private StageAnalysis analyze(SortedMap<String, ComparisonSide> sides, long changedStep) {
         long changedMillis = changedStep * STEPS.millis();
         return new StageAnalysis(
                 store,

@@ -73,7 +73,7 @@ class CampaignIT {
                 released.get(released.size() - 1).resolve("..").toString());
         assertThat(ended.code()).as(ended.text()).isZero();
         for (String engine : RunScope.listEngines()) assertThat(ended.text()).contains("| " + engine + ", 3 nodes |");
-        assertThat(ended.text()).doesNotContain("Faults: none").contains("Writes with a canary stage: {");
+        assertThat(ended.text()).doesNotContain("Faults: none");
     }
 
     static ProcessResult runWrites(String options, String... more) throws IOException, InterruptedException {

@@ -168,11 +168,8 @@ public final class CheckedDelivery implements InstanceDelivery {
             return isShared
                     ? Optional.of("no application has enough instances and requests")
                     : choice.findTrafficGap(scope.application()).map(gap -> scope.application() + " " + gap);
-        turns.awaitCanaries(
-                view,
-                plan,
-                each -> (isShared || each.equals(scope.application()))
-                        && choice.findTrafficGap(each).isEmpty());
+        // The stage gives every affected application a canary, also one whose traffic would not justify it.
+        turns.awaitCanaries(view, plan, each -> isShared || each.equals(scope.application()));
         boolean restarts = plan.files().get(0).environment().restart();
         return runDry(
                 scope,

@@ -99,7 +99,7 @@ final class InMemoryNode {
     private final DirectCaller requests;
     private boolean settles = true;
 
-    /** @param protects whether the environment's setting {@code protect} acts; see {@link SteppedProtection} */
+    /** @param protects whether a protected environment gets canary stages; see {@link SteppedProtection} */
     InMemoryNode(DirectCaller requests, Secrets secrets, ScheduledExecutorService timer, boolean protects) {
         this.delivery = protects
                 ? new SteppedProtection(keyspace, directory, audit)

@@ -134,7 +134,7 @@ public final class Bake {
     }
 
     /**
-     * Sets whether a write after which clear harm begins within 30 seconds is its only suspect, if the others had run for two minutes by then. A
+     * Sets whether a write after which clear harm begins within 30 seconds is its only suspect, if the others had run for two minutes by then, or are on a canary that cannot explain it. A
      * protected environment needs that, or its undo would be off on every busy day.
      */
     public void clearEarlierWrites(boolean clears) {
@@ -213,7 +213,10 @@ public final class Bake {
         before.values().removeIf(each -> each.repairs || each.step > onset || onset >= each.endStep);
         long latest = before.values().stream().mapToLong(Write::step).max().orElse(onset);
         if (clearsEarlierWrites && harm.sure() && onset - latest <= PROMPT_STEPS)
-            before.values().removeIf(each -> each.endStep != OPEN && each.step <= latest - HarmRule.LASTING_STEPS);
+            before.values()
+                    .removeIf(each -> each.endStep == OPEN
+                            ? each.step < latest && harm.exceedsOneCanary()
+                            : each.step <= latest - HarmRule.LASTING_STEPS);
         return List.copyOf(before.keySet());
     }
 
@@ -232,7 +235,9 @@ public final class Bake {
             repairHasHelped = true;
             return;
         }
-        if (isRepairOverdue(now) && !open.outlastsUndo) {
+        // Somebody who repeats a redirect after its undo wants it, so the undo has not failed.
+        boolean isRepeated = open.harm.mayBeIntended() && hasWriteSinceRepair();
+        if (isRepairOverdue(now) && !open.outlastsUndo && !isRepeated) {
             Harm harm = findHarm(log, steps, deaths).map(HarmRule.Found::harm).orElse(null);
             // Without new evidence, the application may only be too quiet to show its recovery.
             if (harm == null && (open.harm.kind() != Harm.Kind.DIES || deaths.hasInstances)) return;

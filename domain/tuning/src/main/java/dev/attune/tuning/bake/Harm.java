@@ -16,6 +16,7 @@ import java.util.Locale;
 public record Harm(
         Kind kind, String subject, List<String> instances, double before, double after, long count, boolean sure) {
     private static final int NAMES_SHOWN = 3;
+    private static final double CANARY_SHARE_MAX = 0.75;
 
     /** The kinds of harm, the gravest first. The names are stored. */
     public enum Kind {
@@ -55,6 +56,16 @@ public record Harm(
     /** Returns whether this harm should replace an open finding: it is sure, and the other is not or is of a lesser kind. */
     boolean exceeds(Harm open) {
         return sure && (!open.sure || kind.compareTo(open.kind) < 0);
+    }
+
+    /** Returns whether more requests are affected than one canary among several instances gets. */
+    public boolean exceedsOneCanary() {
+        return sure && kind != Kind.DIES && after > CANARY_SHARE_MAX;
+    }
+
+    /** Returns whether a write may be meant to have this effect. */
+    public boolean mayBeIntended() {
+        return kind == Kind.REDIRECTS || kind == Kind.REJECTS;
     }
 
     Harm limitTo(List<String> names) {

@@ -54,9 +54,12 @@ public final class CanaryJudge {
         if (verdict == Verdict.OK) return new Decision(Result.PASSED, reason);
         if (visibility != null && visibility != Visibility.CANARY)
             return new Decision(Result.NOT_JUDGED, "it " + visibility.describeGap());
-        // Guards decide nothing beside a deployment, so clear harm must not wait for them.
-        Optional<Harm> harm = rule.findOnCanaries(log, stage.canaries)
-                .filter(each -> stage.isOverdue || (verdict == Verdict.CONFOUNDED && each.sure()));
+        // Guards decide nothing beside a deployment, so clear harm must not wait for them. If all instances have it, it
+        // may have another cause.
+        boolean actsEarly = verdict == Verdict.CONFOUNDED
+                && rule.findOnAll(log).filter(Harm::exceedsOneCanary).isEmpty();
+        Optional<Harm> harm =
+                rule.findOnCanaries(log, stage.canaries).filter(each -> stage.isOverdue || (actsEarly && each.sure()));
         if (harm.isPresent()) return new Decision(Result.FAILED, harm.get().describe());
         if (!stage.isOverdue) return new Decision(Result.WAITING, reason);
         if (review.concern() == StageReview.Concern.VANISHING) return new Decision(Result.FAILED, reason);

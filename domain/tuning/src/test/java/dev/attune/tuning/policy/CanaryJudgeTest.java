@@ -2,6 +2,8 @@ package dev.attune.tuning.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.tuning.bake.Bake;
+import dev.attune.tuning.bake.TrafficLog;
 import dev.attune.tuning.policy.CanaryJudge.Result;
 import dev.attune.tuning.statistic.Moments;
 import java.util.ArrayList;
@@ -84,9 +86,35 @@ final class CanaryJudgeTest {
 
     @Test
     void harmThatBeganBeforeTheFirstLook_isNoEarlierIncident() {
-        SimulatedShop shop = shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4))).afterDeployment();
+        SimulatedShop shop = shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4)))
+                .afterDeployment();
 
         assertThat(shop.runProtected(40).result()).isEqualTo(Result.FAILED);
+    }
+
+    @Test
+    void afterADeployment_aShortOutageOfAllInstances_isNotBlamedOnTheCanary() {
+        SimulatedShop shop = shop(20, x -> x.when(x.time > 25 && x.time < 105, () -> x.answer(ALL, 401, 1)))
+                .afterDeployment();
+
+        assertThat(shop.runProtected().result()).isEqualTo(Result.NOT_JUDGED);
+    }
+
+    @Test
+    void writeOnACanary_isNoSuspectForHarmToAllInstances() {
+        SimulatedShop shop = shop(20, x -> x.when(x.time > 30, () -> x.answer(ALL, 401, 1)));
+        TrafficLog log = shop.writeWithoutCanary(600);
+        Bake bake = new Bake(log, log.step());
+        bake.clearEarlierWrites(true);
+        bake.begin(1, log.step());
+        while (shop.seconds() < 30) shop.advance(log);
+        bake.takeEffect(log, 2, log.step(), Bake.DEFAULT_STEPS, false);
+        while (shop.seconds() < 120) {
+            shop.advance(log);
+            bake.check(log, Bake.Deaths.NONE);
+        }
+
+        assertThat(bake.finding().orElseThrow().suspects()).containsExactly(2L);
     }
 
     @Test

@@ -48,8 +48,7 @@ final class AutomaticUndo {
             return Optional.of("the write is still in progress");
         if (!isUndoable(write)) return Optional.of("the write is a restart or a canary rule");
         if (write.mayChangeSecret(view)) return Optional.of("the write changed a secret");
-        boolean mayBeMeant = harm.kind() == Harm.Kind.REDIRECTS || harm.kind() == Harm.Kind.REJECTS;
-        if (mayBeMeant && write.files().stream().anyMatch(each -> repeatsStopped(view, each)))
+        if (harm.mayBeIntended() && write.files().stream().anyMatch(each -> repeatsStopped(view, each)))
             return Optional.of("the write repeats one that was stopped, so this may be intended");
         return Optional.empty();
     }

@@ -1,6 +1,5 @@
 package dev.attune.workflows.bake;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static dev.attune.workflows.bake.BakeFixture.ADA;
 import static dev.attune.workflows.bake.BakeFixture.BO;
 import static dev.attune.workflows.bake.BakeFixture.ORDERS;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -103,6 +103,18 @@ final class BakeRunnerTest {
 
         assertThat(leader.readWrite(write).undone() != null).isEqualTo(undone);
         assertThat(leader.readWrite(earlier).undone()).isNull();
+    }
+
+    @Test
+    void redirectThatIsRepeatedAfterItsUndo_stays_andTheUndoHasNotFailed() {
+        leader.protect();
+        leader.set(ADA, "status", "302");
+        leader.pass(90);
+        long repeated = leader.set(ADA, "status", "302");
+        leader.pass(400);
+
+        assertThat(leader.readWrite(repeated).undone()).isNull();
+        assertThat(listEventStates()).containsExactly("undone");
     }
 
     @Test

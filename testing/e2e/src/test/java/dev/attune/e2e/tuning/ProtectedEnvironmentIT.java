@@ -126,9 +126,12 @@ final class ProtectedEnvironmentIT {
         assertThat(attune.refused("", "environment", "settings", "old", "--bake-time", "off"))
                 .contains("protected");
 
+        ok("environment export old old.zip");
+        ok("apply copy old.zip --replace-settings");
         ok("environment rename old new");
 
         assertThat(ok("environment settings new -o json")).contains("\"protect\" : true");
+        assertThat(ok("environment settings copy -o json")).contains("\"protect\" : true");
         ok("environment protect new --off");
         assertThat(ok("environment settings new -o json")).doesNotContain("protect");
         assertThat(ok("environment rules new")).doesNotContain("protection");

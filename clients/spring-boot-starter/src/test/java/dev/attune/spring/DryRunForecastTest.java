@@ -603,6 +603,15 @@ final class DryRunForecastTest {
         }
     }
 
+    @Test
+    void sectionThatIsLeftEmpty_isNoWarning_unlessItIsUnknown() throws Exception {
+        try (var context = run("section", "discount: 1")) {
+            assertThat(describe(vote("section", "discount: 1\nlogging:\nnothing:")))
+                    .containsExactlyInAnyOrder("logging not_read", "nothing not_read! ");
+            assertThat(context.isRunning()).isTrue();
+        }
+    }
+
     static class Monitor {
         @Value("${workers:1}")
         int workers;

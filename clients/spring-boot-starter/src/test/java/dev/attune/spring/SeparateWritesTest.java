@@ -5,6 +5,8 @@ import static dev.attune.model.config.KeyStatus.Effect.LIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.client.config.Config;
+import dev.attune.spring.source.AttuneConnection;
+import dev.attune.spring.source.KeyReadLog.KeyReader;
 import dev.attune.testkit.TestServer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -98,7 +100,10 @@ final class SeparateWritesTest {
         Started.awaitStatus(context, "size", LIVE);
         assertThat(worker.size).isEqualTo(3);
         assertThat(worker.failures).hasValue(1);
-        assertThat(context.getEnvironment().getProperty("threads")).isEqualTo("1");
+        // A recorded lookup would make the key unknown in the other tests.
+        context.getBean(AttuneConnection.class).reads().runAs(KeyReader.IGNORED, () -> assertThat(
+                        context.getEnvironment().getProperty("threads"))
+                .isEqualTo("1"));
         assertThat(Started.awaitStatus(context, "threads", FAILED)).contains("failure 1");
     }
 

@@ -55,10 +55,11 @@ public final class NewPlaceholders {
         return find(before, after, isSet, name -> true);
     }
 
-    /** A misspelled name stays in the value as text, which no check would reject. */
+    /** A misspelled name stays in the value as text, which no check would reject. The SDK cannot see the public names that Spring has. */
     private static boolean lacksName(String value, Predicate<String> isSet) {
         return SIMPLE.matcher(value)
                 .results()
+                .filter(each -> !PlainKeys.PUBLIC_NAMES.contains(each.group(2)))
                 .anyMatch(each -> each.group(1).equals(each.group(2)) && !isSet.test(each.group(2)));
     }
 

@@ -20,7 +20,7 @@ public final class PlainKeys {
     public static final String UNKNOWN_VALUE = "{unknown}";
 
     // These identify an instance, and its host often sets them.
-    private static final Set<String> PUBLIC_NAMES = Set.of("spring.application.name", "server.port");
+    static final Set<String> PUBLIC_NAMES = Set.of("spring.application.name", "server.port");
     // Secrets and references to files have braces. These characters could also combine into a placeholder.
     private static final Pattern NOT_PLAIN = Pattern.compile("[${}]|ENC\\(|" + MaskedSecrets.MASK);
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]");

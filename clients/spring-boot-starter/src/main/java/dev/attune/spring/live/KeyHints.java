@@ -33,6 +33,11 @@ final class KeyHints {
                 .orElse("");
     }
 
+    /** Returns whether the metadata declares keys below this one. */
+    boolean isSection(String key) {
+        return metadata.all().stream().anyMatch(each -> each.key().startsWith(key + "."));
+    }
+
     /** Returns the replacement of a key, or the nearest known key. Empty if there is neither, or if the key itself is known. */
     String suggest(String key) {
         return suggest(key, known -> known);

@@ -172,6 +172,9 @@ final class KeyStatusResolver {
         if (!diff.changedKeys().contains(key) || diff.newValue(key).isEmpty())
             return new ChangeForecast.Entry(status, ChangeForecast.Warning.NONE);
         boolean read = status.effect() != Effect.NOT_READ;
+        // A YAML section becomes an empty value when its last key is removed.
+        if (!read && diff.newValue(key).orElse("").isEmpty() && createHints().isSection(key))
+            return new ChangeForecast.Entry(new KeyStatus(key, Effect.NOT_READ), ChangeForecast.Warning.NONE);
         String deprecation =
                 read && diff.oldValue(key).isPresent() ? "" : createHints().describeDeprecation(key);
         if (deprecation.isEmpty()) return ChangeForecast.Entry.of(status, false);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -73,7 +74,12 @@ public record AttuneProperties(
             @DefaultValue(Coordinate.DEFAULT_CLUSTER) String cluster,
             @DefaultValue("") String dataCentre,
             @DefaultValue("") String ip,
-            @DefaultValue Map<String, String> labels) {}
+            Map<String, String> labels) {
+        /** The first versions of Spring Boot 2.7 refuse an empty default value for a map or a list. */
+        public Instance {
+            labels = Objects.requireNonNullElse(labels, Map.of());
+        }
+    }
 
     /**
      * Startup settings for when no node responds.
@@ -95,7 +101,10 @@ public record AttuneProperties(
      * @param excluded Prefixes of @ConfigurationProperties beans that keep the values they started with.
      */
     public record Live(
-            @DefaultValue("true") boolean values,
-            @DefaultValue("true") boolean properties,
-            @DefaultValue List<String> excluded) {}
+            @DefaultValue("true") boolean values, @DefaultValue("true") boolean properties, List<String> excluded) {
+        /** Takes a missing list as empty. */
+        public Live {
+            excluded = Objects.requireNonNullElse(excluded, List.of());
+        }
+    }
 }

@@ -62,7 +62,12 @@ final class ProtectedStage {
             CanaryJudge.Decision decision = traffic.read(
                     new InstanceScope(scope.environment(), scope.application()),
                     nowMillis,
-                    log -> judges.computeIfAbsent(scope, none -> new CanaryJudge(log, steps.at(Math.min(nowMillis, record.times().phaseMillis()))))
+                    log -> judges.computeIfAbsent(
+                                    scope,
+                                    none -> new CanaryJudge(
+                                            log,
+                                            steps.at(Math.min(
+                                                    nowMillis, record.times().phaseMillis()))))
                             .decide(each.getValue(), log, stage));
             switch (decision.result()) {
                 case FAILED -> {

@@ -123,7 +123,9 @@ final class ApplicationBake {
     /** Evaluates the steps that have finished. It may undo a write. */
     void check(StoreView view, long nowMillis) {
         if (bake.isDue(steps.at(nowMillis))) {
-            bake.clearEarlierWrites(RuleChecker.readSettings(view, application.environment()).delivery().protect());
+            bake.clearEarlierWrites(RuleChecker.readSettings(view, application.environment())
+                    .delivery()
+                    .protect());
             Bake.Deaths deaths = readDeaths(view, nowMillis);
             readTraffic(nowMillis, log -> {
                 bake.check(log, deaths);

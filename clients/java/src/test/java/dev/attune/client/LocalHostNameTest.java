@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.model.os.LocalHostName;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,8 +20,12 @@ final class LocalHostNameTest {
         options.add("-Dos.name=Mac OS X");
         options.add("-Djdk.net.hosts.file=" + Files.createFile(directory.resolve("hosts")));
 
-        String name = ProcessLauncher.java(options, System.getProperty("java.class.path"), Printer.class.getName())
-                .runOrFail();
+        // Maven runs this module's tests on the module path.
+        String path =
+                System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");
+
+        String name =
+                ProcessLauncher.java(options, path, Printer.class.getName()).runOrFail();
 
         assertThat(name).isEqualTo(ProcessLauncher.of("/bin/hostname").runOrFail());
     }

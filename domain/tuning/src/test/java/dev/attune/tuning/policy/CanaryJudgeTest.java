@@ -9,10 +9,8 @@ import dev.attune.tuning.statistic.Moments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,10 +32,14 @@ final class CanaryJudgeTest {
     @Tag("full")
     void harmlessWrites_areReleased() {
         // An unrelated outage that lasts until the deadline looks like harm to both groups.
-        Map<Boolean, List<RouteScenario>> byOutage = RouteScenario.HARMLESS.stream()
-                .collect(Collectors.partitioningBy(each -> each.name().endsWith(" ends") && each.instancesMin() == 2));
-        assertThat(count(run(byOutage.get(false)), Result.FAILED)).isLessThanOrEqualTo(RELEASES / 100);
-        if (System.getProperty("attune.releases") != null) run(byOutage.get(true));
+        List<RouteScenario> outages = RouteScenario.HARMLESS.stream()
+                .filter(each -> each.name().endsWith(" ends") && each.instancesMin() == 2)
+                .toList();
+        List<RouteScenario> others = RouteScenario.HARMLESS.stream()
+                .filter(each -> !outages.contains(each))
+                .toList();
+        assertThat(count(run(others), Result.FAILED)).isLessThanOrEqualTo(RELEASES / 100);
+        if (System.getProperty("attune.releases") != null) run(outages);
     }
 
     @Test

@@ -45,7 +45,7 @@ public enum ClusterFeature {
     ;
 
     /**
-     * The level of this version; the last released one is 6. The first feature that is added after a release raises it. A member that
+     * The level of this version; the last released one is 7. The first feature that is added after a release raises it. A member that
      * announces none has level 0.
      */
     public static final int SUPPORTED_LEVEL = 7;

@@ -41,6 +41,7 @@ final class ReleasedMembersTest {
         released.addAll(Recorded.lines("members-ecddaee0.txt"));
         released.addAll(Recorded.lines("members-f659d3f1.txt"));
         released.addAll(Recorded.lines("members-83e399b9.txt"));
+        released.addAll(Recorded.lines("members-07348159.txt"));
         List<String> arguments = new ArrayList<>(List.of("-public", "-cp", System.getProperty("java.class.path")));
         for (String each : released)
             if (each.matches("(class|interface) .*")) arguments.add(each.substring(each.indexOf(' ') + 1));

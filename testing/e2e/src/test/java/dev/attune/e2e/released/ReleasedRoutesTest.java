@@ -26,7 +26,7 @@ final class ReleasedRoutesTest {
     @Test
     void everyReleasedRoute_isStillAnswered(TestServer server) throws Exception {
         Set<String> routes = new LinkedHashSet<>();
-        for (String commit : List.of("0c429f6", "0b4cc7c4", "ecddaee0", "f659d3f1", "83e399b9"))
+        for (String commit : List.of("0c429f6", "0b4cc7c4", "ecddaee0", "f659d3f1", "83e399b9", "07348159"))
             routes.addAll(Recorded.lines("routes-" + commit + ".txt"));
         List<String> missing = new ArrayList<>();
         for (String line : routes) {

@@ -57,6 +57,26 @@ final class ReleasedWorkTest {
         assertThat(directory.resolve("data/identity.properties")).content().contains("format 6");
     }
 
+    /** In the protected environment {@code safe}, a canary has also stopped one write, and was testing the next. */
+    @ParameterizedTest(name = "{0}, replays its log: {1}")
+    @CsvSource({"RAFT, false", "PAXOS, true"})
+    void protectedWrites_continueToo(Engine engine, boolean replaysLog) throws Exception {
+        try (AttuneNode node = start("07348159", engine, replaysLog)) {
+            InProcessCli cli = connect(node, "token");
+
+            assertThat(cli.ok("", "history", "safe", "--since", "100000h")).contains("rolled back");
+            assertThat(cli.refused("", "rollout", "watch", "safe", "1")).contains("stopped on the canary");
+            assertThat(cli.ok("", "rollout", "abort", "safe", "2")).contains("rolling back at stage 1");
+            assertThat(cli.ok("", "get", "safe/orders/app.properties")).isEqualTo("size=1\n");
+            assertThat(cli.ok("", "environment", "rules", "safe")).contains("protection");
+            cli.ok("", "environment", "protect", "safe");
+            new UnfinishedWork(cli).finish();
+        }
+
+        // That version can still open it.
+        assertThat(directory.resolve("data/identity.properties")).content().contains("format 6");
+    }
+
     private AttuneNode start(String commit, Engine engine, boolean replaysLog) throws Exception {
         FileTrees.unzip(ReleasedWorkTest.class, commit + "-" + engine + ".zip", directory);
         Path data = directory.resolve("data");

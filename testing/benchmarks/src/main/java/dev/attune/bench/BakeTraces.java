@@ -103,14 +103,14 @@ public final class BakeTraces implements Callable<Integer> {
 
         Trial(TrafficLog references) {
             long step = references.step();
-            bake = new Bake(references, step);
+            bake = new Bake(references, step, null);
             bake.takeEffect(references, WRITE, step, Bake.DEFAULT_STEPS, false);
             endStep = step + Bake.DEFAULT_STEPS + 1;
         }
 
         /** Evaluates the step that has finished, and returns whether the result is final. */
         boolean check(TrafficLog log) {
-            bake.check(log, Bake.Deaths.NONE);
+            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             harm = bake.finding().map(Bake.Finding::harm).or(() -> harm);
             // Other harm may still become sure. Recovery from a new error would make it new again for the other trials.
             return log.step() >= endStep

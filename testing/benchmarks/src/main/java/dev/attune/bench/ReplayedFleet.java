@@ -43,7 +43,7 @@ final class ReplayedFleet {
     private static final StageEvaluator EVALUATOR = new StageEvaluator(
             StageEvaluator.DEFAULT.alpha(), STEPS.times(CanaryRule.STAGE_STEPS), StageEvaluator.DEFAULT.pointsMin());
 
-    private final List<GuardSpec> guards = new PolicyReader(Language.shared()).guards("guards: [default]");
+    private final List<GuardSpec> guards = new PolicyReader(Language.shared()).guards(CanaryRule.GUARDS);
     private final SignalStore store = new SignalStore(APPLICATION, SignalLimits.DEFAULT);
     private final Map<Source, RequestTimer> timers = new LinkedHashMap<>();
     private final RecordedTrace trace;

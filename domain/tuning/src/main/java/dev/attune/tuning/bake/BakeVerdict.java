@@ -29,6 +29,11 @@ public record BakeVerdict(Result result, String detail) {
         return new BakeVerdict(Result.NOT_JUDGED, reason);
     }
 
+    /** Returns this verdict with one more fact. */
+    public BakeVerdict withRemark(String remark) {
+        return new BakeVerdict(result, detail + "; " + remark);
+    }
+
     /** Returns the result of a write after which no harm was found in these steps. That means little if there was little to see. */
     static BakeVerdict ofQuiet(Reference reference, List<Period> steps) {
         Responses before = reference.usual().total();

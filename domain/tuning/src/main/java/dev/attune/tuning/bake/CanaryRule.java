@@ -7,6 +7,9 @@ import java.util.function.UnaryOperator;
 
 /** Applies the bake time's rule to a canary and its application. It decides the stages that guards leave open. Not thread-safe. */
 public final class CanaryRule {
+    /** The guards of a protected write. */
+    public static final String GUARDS = "guards: [default, {name: new-errors, newErrorTemplate: true}]";
+
     /** A canary has a value for at least 90 seconds. */
     public static final int STAGE_STEPS = 9;
 

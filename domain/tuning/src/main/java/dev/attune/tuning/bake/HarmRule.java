@@ -128,7 +128,7 @@ final class HarmRule {
         double before = measureShare(kind, usual);
         // The write may be an attempt to end an incident.
         double worst = latest.all() < LATEST_REQUESTS_MIN ? before : Math.max(before, measureShare(kind, latest));
-        if (threshold.sure && worst > before + INCIDENT_RISE) return Optional.empty();
+        if (threshold.sure && (worst > before + INCIDENT_RISE || !reference.knowsLatest())) return Optional.empty();
         if (!window.holds(part -> measureShare(kind, Period.total(part, subject)) >= worst + threshold.rise))
             return Optional.empty();
 

@@ -33,6 +33,21 @@ final class RecoveryRule {
                         || isWell(harm, steps, each -> each.instances().get(name)));
     }
 
+    /** Returns whether the last minute shows the harm on several instances. */
+    static boolean isWidespread(Harm harm, List<Period> steps) {
+        if (harm.kind() == Harm.Kind.SILENT) return harm.instances().isEmpty();
+        if (harm.kind() == Harm.Kind.DIES
+                || harm.kind() == Harm.Kind.NEW_ERROR
+                || !harm.subject().isEmpty()) return false;
+        ResponseTable instances = Period.sum(steps.subList(Math.max(0, steps.size() - STEPS_MIN), steps.size()))
+                .instances();
+        return instances.names().stream()
+                        .map(instances::get)
+                        .filter(each -> each.all() >= REQUESTS_MIN && !isWell(harm, each))
+                        .count()
+                > 1;
+    }
+
     private static boolean hasLeft(String instance, List<Period> steps) {
         List<Period> newest = steps.subList(Math.max(0, steps.size() - HarmRule.LASTING_STEPS), steps.size());
         return newest.size() == HarmRule.LASTING_STEPS

@@ -21,6 +21,11 @@ record Reference(long step, Period usual, Period latest, int stepsPerReport, boo
         return usual.steps() < STEPS_MIN;
     }
 
+    /** Returns whether an incident that had already begun would show. */
+    boolean knowsLatest() {
+        return latest.steps() > 0;
+    }
+
     /** Returns whether a subject, such as a route, had enough successes to compare with. */
     boolean covers(Function<Period, Responses> subject) {
         return !isTooShort() && subject.apply(usual).succeeded() >= SUCCESSES_MIN;

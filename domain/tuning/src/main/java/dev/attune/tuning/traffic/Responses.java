@@ -1,5 +1,8 @@
 package dev.attune.tuning.traffic;
 
+import java.util.List;
+import java.util.stream.DoubleStream;
+
 /**
  * Counts of HTTP responses by their status.
  *
@@ -22,6 +25,19 @@ public record Responses(
             case '5' -> new Responses(0, 0, 0, count, 0, 0);
             default -> new Responses(count, 0, 0, 0, 0, seconds);
         };
+    }
+
+    /** Reads {@link #toList}. */
+    public static Responses of(List<Float> figures) {
+        return new Responses(
+                figures.get(0), figures.get(1), figures.get(2), figures.get(3), figures.get(4), figures.get(5));
+    }
+
+    /** Returns the components, in their order. */
+    public List<Float> toList() {
+        return DoubleStream.of(succeeded, redirected, rejected, failed, abandoned, seconds)
+                .mapToObj(each -> (float) each)
+                .toList();
     }
 
     public static Responses ofAbandoned(double count, double seconds) {

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,9 +128,8 @@ final class BakeScenariosTest {
                         "an attempt to end an outage",
                         1,
                         x -> x.when(x.time > -x.between(40, 200), () -> x.answer(ALL, 500, 1))));
-        // Without a control group, an unrelated outage looks like harm.
-        Stream<RouteScenario> ofGuards = RouteScenario.HARMLESS.stream()
-                .filter(each -> !each.name().endsWith(" ends") || each.instancesMin() == 1);
+        Stream<RouteScenario> ofGuards =
+                RouteScenario.HARMLESS.stream().filter(each -> !RouteScenario.OUTAGES.contains(each));
         return Stream.concat(own, ofGuards).map(each -> Named.of(each.name(), each));
     }
 
@@ -151,6 +151,15 @@ final class BakeScenariosTest {
     void harmless(RouteScenario scenario) {
         assertThat(run(scenario, scenario.name().contains("burst") ? HOUR : 600))
                 .allSatisfy(each -> assertThat(each.harm).isNull());
+    }
+
+    @Tag("full")
+    @Test
+    @DisplayName("without a control group, an unrelated outage of over two minutes is reported like harm")
+    void unrelatedOutage() {
+        for (RouteScenario scenario : RouteScenario.OUTAGES)
+            assertThat(run(scenario, 600))
+                    .anySatisfy(each -> assertThat(each.harm).isNotNull());
     }
 
     @Test
@@ -207,12 +216,12 @@ final class BakeScenariosTest {
                 Math.max(scenario.instancesMin(), run % 2 == 0 ? 1 : 3), 20, run % 3 == 0 ? 0 : 10);
         SimulatedShop shop = new SimulatedShop(scenario, size, new SplittableRandom(SEED * 1_000_003 + run));
         TrafficLog log = shop.writeWithoutCanary(historySeconds);
-        Bake bake = new Bake(log, log.step());
+        Bake bake = new Bake(log, log.step(), null);
         bake.takeEffect(log, 1, log.step(), Bake.DEFAULT_STEPS, false);
         bake.takeVerdicts();
         while (true) {
             shop.advance(log);
-            bake.check(log, Bake.Deaths.NONE);
+            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict != null)
                 return new Outcome(bake.finding().map(Bake.Finding::harm).orElse(null), verdict, shop.seconds());

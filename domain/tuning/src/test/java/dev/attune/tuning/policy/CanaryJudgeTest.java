@@ -2,8 +2,6 @@ package dev.attune.tuning.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.tuning.bake.Bake;
-import dev.attune.tuning.bake.TrafficLog;
 import dev.attune.tuning.policy.CanaryJudge.Result;
 import dev.attune.tuning.statistic.Moments;
 import java.util.ArrayList;
@@ -31,15 +29,14 @@ final class CanaryJudgeTest {
     @Test
     @Tag("full")
     void harmlessWrites_areReleased() {
-        // An unrelated outage that lasts until the deadline looks like harm to both groups.
-        List<RouteScenario> outages = RouteScenario.HARMLESS.stream()
-                .filter(each -> each.name().endsWith(" ends") && each.instancesMin() == 2)
-                .toList();
-        List<RouteScenario> others = RouteScenario.HARMLESS.stream()
-                .filter(each -> !outages.contains(each))
-                .toList();
-        assertThat(count(run(others), Result.FAILED)).isLessThanOrEqualTo(RELEASES / 100);
-        if (System.getProperty("attune.releases") != null) run(outages);
+        List<Ending> endings = run(RouteScenario.HARMLESS_IN_A_STAGE);
+
+        // The stage cannot tell an outage that lasts until its deadline, or a job's new errors, from harm.
+        assertThat(endings)
+                .filteredOn(each -> each.result == Result.FAILED
+                        && !RouteScenario.OUTAGES.contains(each.scenario)
+                        && !each.scenario.equals(RouteScenario.FAILING_JOB))
+                .hasSizeLessThanOrEqualTo(RELEASES / 100);
     }
 
     @Test
@@ -100,23 +97,6 @@ final class CanaryJudgeTest {
                 .afterDeployment();
 
         assertThat(shop.runProtected().result()).isEqualTo(Result.NOT_JUDGED);
-    }
-
-    @Test
-    void writeOnACanary_isNoSuspectForHarmToAllInstances() {
-        SimulatedShop shop = shop(20, x -> x.when(x.time > 30, () -> x.answer(ALL, 401, 1)));
-        TrafficLog log = shop.writeWithoutCanary(600);
-        Bake bake = new Bake(log, log.step());
-        bake.clearEarlierWrites(true);
-        bake.begin(1, log.step());
-        while (shop.seconds() < 30) shop.advance(log);
-        bake.takeEffect(log, 2, log.step(), Bake.DEFAULT_STEPS, false);
-        while (shop.seconds() < 120) {
-            shop.advance(log);
-            bake.check(log, Bake.Deaths.NONE);
-        }
-
-        assertThat(bake.finding().orElseThrow().suspects()).containsExactly(2L);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.attune.tuning.policy;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What a release, or something at the same time, does to the requests of a {@link SimulatedShop}. */
 record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect) {
@@ -53,6 +54,18 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
                     2,
                     x -> x.when(x.time > 0 && !x.hasRelease, () -> x.answer(ALL, 503, 0.6))));
 
+    /** Outages that begin soon after a harmless release, and end. */
+    static final List<RouteScenario> OUTAGES = List.of(
+            ofOutage("an unrelated slowdown ends", x -> x.slow(ALL, 10)),
+            ofOutage("an unrelated outage ends", x -> x.answer(ALL, 503, 0.8)),
+            ofOutage("an outage of the login ends", x -> x.filter(ALL, 401, 1)));
+
+    static final RouteScenario FAILING_JOB = of(
+            "a job logs errors on one instance",
+            x -> x.when(
+                    x.instance == (int) x.between(0, 3) && x.time > 20 && x.time < 80 && x.time % 3 == 0,
+                    () -> x.errors.add("the export failed")));
+
     static final List<RouteScenario> HARMLESS = List.of(
             of("nothing changes", x -> {}),
             new RouteScenario(
@@ -63,9 +76,9 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
                         x.slow(ALL, x.between(1.1, 1.7));
                     })),
             new RouteScenario("the load falls", 2, x -> x.when(x.time > 20, () -> x.multiplyLoad(x.between(0.2, 0.6)))),
-            ofOutage("an unrelated slowdown ends", x -> x.slow(ALL, 10)),
-            ofOutage("an unrelated outage ends", x -> x.answer(ALL, 503, 0.8)),
-            ofOutage("an outage of the login ends", x -> x.filter(ALL, 401, 1)),
+            OUTAGES.get(0),
+            OUTAGES.get(1),
+            OUTAGES.get(2),
             of("a scanner on all instances", x -> x.when(x.time > 40, () -> x.add("GET /**", 404, 0.5, 0.002))),
             ofRelease(
                     "a scanner's 404 on the canary",
@@ -100,6 +113,10 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
                 x.when(x.time > -200 && !x.hasRelease, () -> x.answer(PAY, 500, 1));
             }),
             ofRepair("a repair of a growing backlog", x -> x.slow(ALL, 1 + Math.max(0, x.time + 90) / 5.0)));
+
+    /** The stage of a protected write also reads the log. */
+    static final List<RouteScenario> HARMLESS_IN_A_STAGE =
+            Stream.concat(HARMLESS.stream(), Stream.of(FAILING_JOB)).toList();
 
     private static RouteScenario of(String name, Consumer<ShopSecond> effect) {
         return new RouteScenario(name, 1, effect);

@@ -25,6 +25,9 @@ final class ShopSecond {
     final int time;
     final boolean hasRelease;
     final List<Flow> flows;
+    /** The templates of its error lines, besides those of 5xx responses. */
+    final List<String> errors = new ArrayList<>();
+
     private final double severity;
 
     ShopSecond(int instance, int time, boolean hasRelease, double severity, List<Flow> usual) {

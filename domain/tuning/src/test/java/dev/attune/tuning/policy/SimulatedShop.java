@@ -13,6 +13,7 @@ import dev.attune.tuning.signal.SeriesId;
 import dev.attune.tuning.signal.SignalLimits;
 import dev.attune.tuning.signal.SignalStore;
 import dev.attune.tuning.signal.Steps;
+import dev.attune.tuning.template.NewErrors;
 import dev.attune.tuning.traffic.TrafficHistory;
 import dev.attune.tuning.verdict.StageEvaluator;
 import dev.attune.tuning.verdict.StageEvidence;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A guarded stage of a service with several routes, in virtual time. Instance 0 is the canary. Times are seconds from the release. */
 final class SimulatedShop {
@@ -45,6 +47,8 @@ final class SimulatedShop {
     private String deployment = "";
     private int now = -HISTORY;
     private boolean hasCanary = true;
+    private final Set<String> knownErrors = new TreeSet<>();
+    private NewErrors newErrors = new NewErrors(List.of());
 
     /** @param rate the requests per second and instance */
     record Size(int instances, double rate, int rareRoutes) {}
@@ -131,6 +135,8 @@ final class SimulatedShop {
         store.passRequestsTo(new TrafficRecorder(log));
         while (now < 0) advance(log);
         TrafficHistory before = analyze().readFleetHistory();
+        guards = READER.guards(CanaryRule.GUARDS);
+        newErrors = new NewErrors(List.copyOf(knownErrors));
         long changedStep = step();
         while (now < delaySeconds) advance(log);
         CanaryJudge judge = new CanaryJudge(log, changedStep);
@@ -140,7 +146,7 @@ final class SimulatedShop {
                 StageEvaluator.DEFAULT.pointsMin());
         while (true) {
             StageEvidence stage = new StageEvidence(
-                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, deployment);
+                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors.evidence(), now * 1_000L, deployment);
             CanaryJudge.Decision decision = judge.decide(
                     analyze().review(evaluator, guards, stage, Map.of(), before),
                     log,
@@ -178,6 +184,7 @@ final class SimulatedShop {
             ShopSecond second =
                     new ShopSecond(instance, time, time >= 0 && (instance == 0 || !hasCanary), severity, usual);
             scenario.effect().accept(second);
+            for (String each : second.errors) logError(each, instance, time);
             for (Flow flow : second.flows) {
                 // Arrivals are a Poisson process, and half of a duration is exponentially distributed.
                 for (double due = random.nextExponential();
@@ -186,6 +193,7 @@ final class SimulatedShop {
                     double[] total = totals.computeIfAbsent(
                             new Source(instance, flow.route(), flow.status()), none -> new double[2]);
                     total[0]++;
+                    if (flow.status() >= 500) logError("exception in " + flow.route(), instance, time);
                     total[1] += flow.seconds() * (1 + random.nextExponential()) / 2;
                 }
             }
@@ -198,6 +206,12 @@ final class SimulatedShop {
             store.offer("shop", new Sample.Increase(ids.get(0), millis, total[0]), millis);
             store.offer("shop", new Sample.Increase(ids.get(1), millis, total[1] * noise), millis);
         });
+    }
+
+    private void logError(String template, int instance, int time) {
+        if (now < 0) knownErrors.add(template);
+        String id = "i" + instance;
+        newErrors.add(template, id, sides.get(id), RELEASE_MILLIS + time * 1_000L);
     }
 
     private static SeriesId name(Source source, String suffix) {

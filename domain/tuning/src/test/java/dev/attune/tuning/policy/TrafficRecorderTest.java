@@ -52,12 +52,12 @@ final class TrafficRecorderTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void totalFailure_isFoundWithinThreeMinutes_whereverTheWriteFallsBetweenTwoExports(int offset) {
         for (int i = 0; i < 60 + offset; i++) passStep("200");
-        Bake bake = new Bake(log, log.step());
+        Bake bake = new Bake(log, log.step(), null);
         bake.takeEffect(log, 1, log.step(), Bake.DEFAULT_STEPS, false);
 
         for (int i = 0; i < 18; i++) {
             passStep("500");
-            bake.check(log, Bake.Deaths.NONE);
+            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
         }
 
         assertThat(bake.finding().orElseThrow().harm())
@@ -68,12 +68,12 @@ final class TrafficRecorderTest {
     @Test
     void harmlessWrite_isJudged_andTheTimeBetweenExportsIsNoSilence() {
         for (int i = 0; i < 400; i++) passStep("200");
-        Bake bake = new Bake(log, log.step());
+        Bake bake = new Bake(log, log.step(), null);
         bake.takeEffect(log, 1, log.step(), Bake.DEFAULT_STEPS, false);
 
         for (int i = 0; i <= Bake.DEFAULT_STEPS; i++) {
             passStep("200");
-            bake.check(log, Bake.Deaths.NONE);
+            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
         }
 
         assertThat(bake.takeVerdicts())

@@ -15,11 +15,13 @@ import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.DecisionService;
 import dev.attune.autopilot.tuning.service.OverrideService;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
+import dev.attune.autopilot.tuning.service.StepReverter;
 import dev.attune.consensus.LogStatus;
 import dev.attune.http.RouteTable;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.Decisions;
 import dev.attune.services.autopilot.Proposals;
+import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.policies.InstanceReader;
@@ -39,6 +41,7 @@ public final class TuningWiring {
     private final PolicyDescriptionRoutes descriptions;
     private final Proposals proposals;
     private final Decisions newest;
+    private final TuningSteps steps;
 
     /**
      * The dependencies of tuning.
@@ -83,6 +86,7 @@ public final class TuningWiring {
                 views, decisions, overrides, backtests, new KeyTimelineService(reads, views), given.clock());
         proposals = new PendingProposals(views, given.clock());
         newest = new NewestDecisions(views);
+        steps = new StepReverter(newest, views, decisions, given.clock());
         switches = new OverrideRoutes(overrides);
         descriptions =
                 new PolicyDescriptionRoutes(new PolicyDescriptionService(services.reads(), views, cachedPolicies));
@@ -107,6 +111,10 @@ public final class TuningWiring {
     /** Returns the source of recent decisions. */
     public Decisions decisions() {
         return newest;
+    }
+
+    public TuningSteps steps() {
+        return steps;
     }
 
     public TuningMetrics metrics() {

@@ -33,6 +33,7 @@ import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.autopilot.Proposals;
 import dev.attune.services.autopilot.TrafficSource;
 import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.problems.ProblemSource;
@@ -135,6 +136,11 @@ final class AutopilotWiring implements Autopilot {
             @Override
             public Decisions decisions() {
                 return tuning.decisions();
+            }
+
+            @Override
+            public TuningSteps tuningSteps() {
+                return tuning.steps();
             }
 
             @Override

@@ -12,6 +12,7 @@ import dev.attune.services.audit.AuditLog;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.autopilot.Autopilot;
 import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.SecretRoutes;
@@ -182,7 +183,7 @@ final class ServiceWiring {
                 tuning.proposals(),
                 core.cluster()::status);
         new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);
-        mountAuditLog(table, leader, changes, rollouts, autopilot.traffic());
+        mountAuditLog(table, leader, changes, rollouts, autopilot.traffic(), tuning.tuningSteps());
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
         new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
         return changes;
@@ -190,7 +191,12 @@ final class ServiceWiring {
 
     /** Mounts the routes that read the audit log, and starts its background tasks. */
     private void mountAuditLog(
-            RouteTable table, LeaderTasks leader, ChangeService changes, RolloutParts rollouts, TrafficSource traffic) {
+            RouteTable table,
+            LeaderTasks leader,
+            ChangeService changes,
+            RolloutParts rollouts,
+            TrafficSource traffic,
+            TuningSteps steps) {
         AuditIndex index = WriteLabels.createIndex();
         WritePipeline pipeline = fileServices.pipeline();
         new WriteHistoryRoutes(new HistoryService(reads, pipeline.rolloutIndex(), index, clock)).mount(table);
@@ -200,7 +206,7 @@ final class ServiceWiring {
         leader.every(
                 1,
                 "bake-time",
-                new BakeRunner(reads, traffic, new WriteFeed(pipeline.rolloutIndex()), undo, clock)::runRound);
+                new BakeRunner(reads, traffic, new WriteFeed(pipeline.rolloutIndex()), undo, steps, clock)::runRound);
         AuditTrail trail = new AuditTrail(reads, audit, index);
         new AuditRoutes(trail).mount(table);
         leader.every(1, "audit-sealing", trail::seal);

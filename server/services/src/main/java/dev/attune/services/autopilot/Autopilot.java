@@ -35,6 +35,8 @@ public interface Autopilot {
 
         Decisions decisions();
 
+        TuningSteps tuningSteps();
+
         /** Mounts all routes of the autopilot, and starts its background work. Call this once. */
         void start(RouteTable table, LeaderScheduler leader);
 

@@ -30,7 +30,7 @@ public record BakeRecord(String application, BakeVerdict verdict, long untilMill
         return new KeyRange(key(0, ""), key(revision, ""));
     }
 
-    private static Bytes key(long revision, String application) {
+    public static Bytes key(long revision, String application) {
         return SystemKeys.join(FOLDER, Digits.padded(revision, 19), "/", application);
     }
 
@@ -42,11 +42,16 @@ public record BakeRecord(String application, BakeVerdict verdict, long untilMill
         return Records.read(stored.value(), BakeRecord.class);
     }
 
-    /** Returns the result for the API. The metrics are only in the leader's memory, so nobody finishes the bake time of an earlier leader. */
+    /** Returns whether a leader is watching the write, or the next one may continue that. */
+    public boolean isBaking(long nowMillis) {
+        return verdict.result() == BakeVerdict.Result.BAKING && nowMillis <= untilMillis + OVERDUE_MILLIS;
+    }
+
+    /** Returns the result for the API. A leader of an earlier version does not finish the bake time of its predecessor. */
     public BakeInfo toInfo(long nowMillis) {
         if (verdict.result() != BakeVerdict.Result.BAKING)
             return new BakeInfo(application, verdict.result().word(), verdict.detail(), null);
-        return nowMillis > untilMillis + OVERDUE_MILLIS
+        return !isBaking(nowMillis)
                 ? new BakeInfo(
                         application,
                         BakeVerdict.Result.NOT_JUDGED.word(),

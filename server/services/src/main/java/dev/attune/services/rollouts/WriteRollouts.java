@@ -61,8 +61,7 @@ public final class WriteRollouts {
     // The guards of a protected write decide at its deadline. The rollout waits this much longer for them.
     private static final long VERDICT_MARGIN_MILLIS = 30_000;
 
-    private static final Bytes CANARY_GUARDS =
-            Bytes.utf8("guards: [default, {name: new-errors, newErrorTemplate: true}]");
+    private static final Bytes CANARY_GUARDS = Bytes.utf8(CanaryRule.GUARDS);
 
     private final KeyspaceClient store;
     private final InstanceDirectory instances;

@@ -1,26 +1,20 @@
 package dev.attune.workflows.bake;
 
-import dev.attune.api.ApiValues;
-import dev.attune.api.overview.HarmList;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Excerpts;
-import dev.attune.config.record.Records;
 import dev.attune.config.settings.BakeSettings;
-import dev.attune.model.Bytes;
-import dev.attune.model.kv.Operation;
-import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.bake.HarmReport;
-import dev.attune.services.bake.HarmReport.State;
-import dev.attune.services.bake.HarmReport.Suspect;
 import dev.attune.services.instances.OpenCrashes;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.rules.RuleChecker;
 import dev.attune.tuning.bake.Bake;
 import dev.attune.tuning.bake.BakeVerdict;
 import dev.attune.tuning.bake.Harm;
+import dev.attune.tuning.bake.ReferenceSummary;
 import dev.attune.tuning.bake.TrafficLog;
 import dev.attune.tuning.signal.Steps;
 import dev.attune.workflows.history.TracedWrite;
@@ -30,79 +24,100 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Connects the {@link Bake} of one application to its writes, its report of deaths and its stored results. Not thread-safe; blocks. */
 final class ApplicationBake {
-    private static final Logger LOG = LoggerFactory.getLogger(ApplicationBake.class);
-    private static final int KEYS_SHOWN = 3;
-    private static final int KEY_LENGTH_MAX = 60;
     // A version that arrived this shortly before the write may still be spreading.
     private static final int DEPLOYMENT_STEPS = 12;
+    private static final int REACTION_LENGTH_MAX = 160;
 
     private final InstanceScope application;
-    private final Services services;
+    private final BakeContext context;
     private final Steps steps;
     private final Bake bake;
+    private final HarmReporter reporter;
     private final Map<Long, TracedWrite> writes = new LinkedHashMap<>();
     private final Map<Long, Long> untilMillis = new HashMap<>();
-    private @Nullable HarmReport report;
-    private String remark = "";
-    private boolean hasNewUndo;
+    // The first tuning step after each write.
+    private final Map<Long, TracedWrite> reactions = new HashMap<>();
+    private final @Nullable BakeCheckpoint inherited;
+    private @Nullable BakeCheckpoint stored;
+    private boolean hasHadInstances;
 
-    /** What the bake times of all applications share. */
-    record Services(TrafficSource traffic, AutomaticUndo undo, Consumer<Operation.Put> store, Consumer<Bytes> delete) {}
-
-    private ApplicationBake(InstanceScope application, Services services, Bake bake) {
+    private ApplicationBake(
+            InstanceScope application, BakeContext context, Bake bake, @Nullable BakeCheckpoint inherited) {
         this.application = application;
-        this.services = services;
-        this.steps = services.traffic.steps();
+        this.context = context;
+        this.steps = context.traffic().steps();
         this.bake = bake;
+        this.reporter = new HarmReporter(application, context);
+        this.inherited = inherited;
+        this.stored = inherited;
     }
 
-    /** Begins a bake time for a recent write. */
-    static ApplicationBake begin(InstanceScope application, Services services, TracedWrite first, long nowMillis) {
-        long step = services.traffic.steps().at(Math.min(nowMillis, first.timeMillis()));
-        return new ApplicationBake(
-                application, services, services.traffic.read(application, nowMillis, log -> new Bake(log, step)));
+    /**
+     * Begins a bake time for a recent write.
+     *
+     * @param earlier what an earlier leader knew of the application; null for nothing
+     */
+    static ApplicationBake begin(
+            InstanceScope application,
+            BakeContext context,
+            long writeMillis,
+            @Nullable ReferenceSummary earlier,
+            long nowMillis) {
+        long step = context.traffic().steps().at(Math.min(nowMillis, writeMillis));
+        Bake bake = context.traffic().read(application, nowMillis, log -> new Bake(log, step, earlier));
+        return new ApplicationBake(application, context, bake, null);
+    }
+
+    /** Continues the bake time of an earlier leader. The caller passes its writes to {@link #update} again. */
+    static ApplicationBake resume(
+            InstanceScope application, BakeContext context, BakeCheckpoint checkpoint, long nowMillis) {
+        Bake bake = context.traffic().read(application, nowMillis, log -> Bake.resume(log, checkpoint.reference()));
+        return new ApplicationBake(application, context, bake, checkpoint);
     }
 
     /** Continues with the finding of an earlier leader. */
-    static ApplicationBake resume(HarmReport open, List<TracedWrite> suspects, Services services, long nowMillis) {
-        InstanceScope application = new InstanceScope(open.environment(), open.application());
-        var finding = new Bake.Finding(
-                open.harm(),
-                open.suspects().stream().map(Suspect::write).toList(),
-                services.traffic.steps().at(open.foundMillis()),
-                open.state() == State.NOT_RECOVERED);
-        var resumed = new ApplicationBake(
-                application, services, services.traffic.read(application, nowMillis, log -> Bake.resume(log, finding)));
-        resumed.report = open;
-        resumed.remark = open.remark();
-        suspects.forEach(each -> resumed.writes.put(each.revision(), each));
-        return resumed;
+    void adopt(HarmReport open, List<TracedWrite> suspects, long nowMillis) {
+        bake.adopt(
+                new Bake.Finding(
+                        open.harm(),
+                        suspects.stream().map(TracedWrite::revision).toList(),
+                        steps.at(open.foundMillis()),
+                        open.state() == HarmReport.State.NOT_RECOVERED),
+                steps.at(nowMillis));
+        reporter.adopt(open);
+        suspects.forEach(each -> writes.put(each.revision(), each));
     }
 
-    /** Takes the outcome of a write that the application uses. */
+    boolean concerns(TracedWrite write) {
+        return bake.concerns(write.revision());
+    }
+
+    /** Takes the outcome of a write or a tuning step that the application uses. */
     void update(StoreView view, TracedWrite write, WriteResult result, BakeSettings settings, long nowMillis) {
         long number = write.revision();
         long step = steps.at(Math.min(nowMillis, Math.max(write.timeMillis(), result.timeMillis())));
-        int length = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()));
         writes.put(number, write);
+        if (write.isTuningStep()) {
+            if (result.outcome() != WriteResult.Outcome.RELEASED) return;
+            bake.noteTuningStep(number, step);
+            untilMillis.keySet().forEach(each -> reactions.putIfAbsent(each, write));
+            return;
+        }
+        int usual = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()));
+        int length = (int) Math.max(usual, measureContinuation(write, result, step));
         untilMillis.put(number, (step + length + 1) * steps.millis());
         switch (result.outcome()) {
-            case IN_PROGRESS -> bake.begin(number, step);
+            case IN_PROGRESS -> bake.begin(number, step, write.isOnCanary(view));
             case REFUSED -> bake.refuse(number);
             case ROLLED_BACK -> bake.rollBack(number, step, length);
             case RELEASED -> {
                 boolean isUndo = write.isUndo(view);
-                hasNewUndo |= isUndo;
                 readTraffic(nowMillis, log -> {
                     bake.takeEffect(log, number, step, length, isUndo);
                     return bake;
@@ -112,56 +127,51 @@ final class ApplicationBake {
         }
     }
 
+    /** Returns the least length of a write's time, which is 0 unless it took effect under an earlier leader. */
+    private long measureContinuation(TracedWrite write, WriteResult result, long step) {
+        long since = context.traffic().sinceMillis();
+        return Math.max(write.timeMillis(), result.timeMillis()) < since
+                ? steps.at(since) + Bake.CONTINUED_STEPS - step
+                : 0;
+    }
+
     private void withdrawUndone(StoreView view) {
+        reporter.noteUndo();
         writes.forEach((number, write) -> write.findUndoer(view).ifPresent(any -> bake.withdraw(number)));
     }
 
     private <T> T readTraffic(long nowMillis, Function<TrafficLog, T> reader) {
-        return services.traffic.read(application, nowMillis, reader);
+        return context.traffic().read(application, nowMillis, reader);
     }
 
     /** Evaluates the steps that have finished. It may undo a write. */
-    void check(StoreView view, long nowMillis) {
+    void check(StoreView view, boolean hasInstances, long nowMillis) {
+        hasHadInstances |= hasInstances;
         if (bake.isDue(steps.at(nowMillis))) {
-            bake.clearEarlierWrites(RuleChecker.readSettings(view, application.environment())
-                    .delivery()
-                    .protect());
-            Bake.Deaths deaths = readDeaths(view, nowMillis);
+            Bake.Reaction reaction = chooseReaction(view);
+            Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
             readTraffic(nowMillis, log -> {
-                bake.check(log, deaths);
+                bake.check(log, deaths, reaction);
                 return bake;
             });
         }
         bake.finding()
-                .filter(found -> isNew(found) && !found.outlastsUndo())
-                .ifPresent(found -> remark = react(view, found, nowMillis));
+                .filter(found -> reporter.isNew(found) && !found.outlastsUndo())
+                .ifPresent(found -> reporter.setRemark(react(view, found, nowMillis)));
     }
 
-    /** Stores what has changed. */
-    void publish(StoreView view, long nowMillis) {
-        bake.finding().ifPresentOrElse(found -> storeFinding(view, found, nowMillis), () -> endReport(nowMillis));
-        hasNewUndo = false;
-
-        boolean reports = readTraffic(nowMillis, TrafficLog::isReporting);
-        bake.takeVerdicts().forEach((number, verdict) -> {
-            boolean isFirst = verdict.result() == BakeVerdict.Result.BAKING;
-            // An application that reports nothing is followed only for its deaths.
-            if (isFirst && !reports) untilMillis.remove(number);
-            else if (untilMillis.containsKey(number) || verdict.result() == BakeVerdict.Result.WORSE)
-                services.store.accept(
-                        new BakeRecord(application.application(), verdict, untilMillis.getOrDefault(number, 0L))
-                                .store(number));
-        });
-        writes.keySet().removeIf(each -> !bake.concerns(each));
-        untilMillis.keySet().retainAll(writes.keySet());
+    private Bake.Reaction chooseReaction(StoreView view) {
+        EnvironmentSettings settings = RuleChecker.readSettings(view, application.environment());
+        if (settings.delivery().protect()) return Bake.Reaction.PROTECT;
+        return settings.undoesHarm() ? Bake.Reaction.UNDO : Bake.Reaction.REPORT;
     }
 
-    private Bake.Deaths readDeaths(StoreView view, long nowMillis) {
+    private Bake.Deaths readDeaths(StoreView view, boolean hasInstances, long nowMillis) {
         CrashReport crash = view.get(CrashReport.key(application))
                 .map(each -> CrashReport.decode(each.value()))
                 .orElse(null);
         if (crash == null) return Bake.Deaths.NONE;
-        boolean hasInstances = services.traffic.listConnected().contains(application);
+        hasHadInstances = true;
         boolean isOwn = crash.offersUndo()
                 && writes.values().stream().anyMatch(each -> crash.times().contains(each.timeMillis()));
         boolean isOpen = isOwn && OpenCrashes.isOpen(view.store(), crash, nowMillis, hasInstances);
@@ -177,13 +187,47 @@ final class ApplicationBake {
     private String react(StoreView view, Bake.Finding found, long nowMillis) {
         List<TracedWrite> suspects = listSuspects(found);
         if (suspects.stream().allMatch(each -> each.findUndoer(view).isPresent())) return "";
-        Optional<String> deployment = findDeployment(suspects, nowMillis);
-        if (!RuleChecker.readSettings(view, application.environment()).undoesHarm()) return deployment.orElse("");
-        return AutomaticUndo.findObjection(view, found.harm(), suspects, deployment.isPresent())
-                .or(() -> services.undo.run(suspects.get(0), application.application() + " got worse after it"))
+        Optional<String> deployment = findDeployment(suspects, nowMillis)
+                .map(each -> "There was also a deployment: " + each + ".")
+                .or(() -> Optional.of("Most of its instances were also replaced.")
+                        .filter(any -> readTraffic(nowMillis, bake::areInstancesReplaced)));
+        if (chooseReaction(view) == Bake.Reaction.REPORT) return deployment.orElse("");
+        String reason = application.application() + " got worse after it";
+        Optional<String> objection;
+        if (suspects.stream().anyMatch(each -> !isAffectedBy(each))) {
+            objection = Optional.of("the application has no connected instance, so it may not have the value");
+        } else if (suspects.stream().anyMatch(TracedWrite::isTuningStep)) {
+            if (takeStepsBack(view, suspects, reason, nowMillis)) return "The tuning step was taken back first.";
+            if (bake.suspectWrites()) return react(view, bake.finding().orElseThrow(), nowMillis);
+            objection = Optional.of("the tuning step could not be taken back");
+        } else {
+            objection = AutomaticUndo.findObjection(view, found.harm(), suspects, deployment.isPresent())
+                    .or(() -> context.undo().run(suspects.get(0), reason));
+        }
+        return objection
                 .map(each ->
                         ("Nothing was undone automatically, because " + each + ". " + deployment.orElse("")).strip())
                 .orElse("");
+    }
+
+    /** Anybody who may report can claim harm. That alone must not undo the files of other applications. */
+    private boolean isAffectedBy(TracedWrite write) {
+        return hasHadInstances
+                || write.files().stream()
+                        .allMatch(each -> each.file().application().equals(application.application()));
+    }
+
+    /** A step is cheaper to take back than a person's write, so any reported harm is enough. */
+    private boolean takeStepsBack(StoreView view, List<TracedWrite> suspects, String reason, long nowMillis) {
+        List<TracedWrite> tuningSteps =
+                suspects.stream().filter(TracedWrite::isTuningStep).toList();
+        boolean hasReverted = false;
+        for (TracedWrite each : tuningSteps) hasReverted |= context.undo().takeBack(view, each, reason);
+        if (!hasReverted) return false;
+        tuningSteps.forEach(each -> reporter.noteRevert(each.revision()));
+        reactions.values().removeAll(tuningSteps);
+        bake.takeStepsBack(steps.at(nowMillis));
+        return true;
     }
 
     private List<TracedWrite> listSuspects(Bake.Finding found) {
@@ -192,111 +236,62 @@ final class ApplicationBake {
                 .toList();
     }
 
-    private boolean isNew(Bake.Finding found) {
-        return report == null || !report.harm().equals(found.harm());
-    }
-
-    private void storeFinding(StoreView view, Bake.Finding found, long nowMillis) {
-        HarmReport before = report;
-        boolean failedUndo = found.outlastsUndo() && (before == null || before.state() != State.NOT_RECOVERED);
-        if (!isNew(found) && !failedUndo && !hasNewUndo) return;
-
-        FileUsers users = new FileUsers(view, application.environment());
-        List<Suspect> suspects = listSuspects(found).stream()
-                .map(each -> describe(view, users, each))
-                .toList();
-        State state = found.outlastsUndo() ? State.NOT_RECOVERED : isUndone(suspects) ? State.UNDONE : State.WORSE;
-        boolean hasNewSuspects = before == null || before.suspects().size() < suspects.size();
-        // Deaths have an event of their own, and so has the undo of a person.
-        boolean announced = failedUndo
-                || (isNew(found)
-                        && (state == State.UNDONE
-                                || (hasNewSuspects && found.harm().kind() != Harm.Kind.DIES)));
-        store(new HarmReport(
-                application.environment(),
-                application.application(),
-                state,
-                found.harm(),
-                before == null ? nowMillis : before.foundMillis(),
-                suspects,
-                state == State.WORSE ? remark : "",
-                draw(nowMillis),
-                announced));
-    }
-
-    private static boolean isUndone(List<Suspect> suspects) {
-        return !suspects.isEmpty()
-                && suspects.stream().noneMatch(each -> each.undoneBy().isEmpty());
-    }
-
-    private Suspect describe(StoreView view, FileUsers users, TracedWrite write) {
-        TracedWrite.Keys keys = write.listKeys(view, file -> users.uses(application.application(), file));
-        return new Suspect(
-                write.revision(),
-                write.timeMillis(),
-                write.readAuthor(view),
-                keys.first().stream()
-                        .limit(KEYS_SHOWN)
-                        .map(each -> Excerpts.truncate(each, KEY_LENGTH_MAX))
-                        .toList(),
-                Math.max(0, keys.count() - KEYS_SHOWN),
-                AutomaticUndo.toCommand(write),
-                AutomaticUndo.isUndoable(write),
-                write.findUndoer(view).orElse(""));
-    }
-
-    private Optional<String> findDeployment(List<TracedWrite> suspects, long nowMillis) {
-        long since = suspects.stream().mapToLong(TracedWrite::timeMillis).min().orElse(nowMillis)
+    private Optional<String> findDeployment(List<TracedWrite> beside, long nowMillis) {
+        if (inherited != null
+                && !inherited.deployment().isEmpty()
+                && beside.stream().anyMatch(each -> inherited.writes().contains(each.revision())))
+            return Optional.of(inherited.deployment());
+        long since = beside.stream().mapToLong(TracedWrite::timeMillis).min().orElse(nowMillis)
                 - steps.times(DEPLOYMENT_STEPS);
-        return services.traffic
-                .findDeployment(application, since)
-                .map(each -> "There was also a deployment: " + each + ".")
-                .or(() -> Optional.of("Most of its instances were also replaced.")
-                        .filter(any -> readTraffic(nowMillis, bake::areInstancesReplaced)));
+        return context.traffic().findDeployment(application, since);
     }
 
-    private List<HarmList.Point> draw(long nowMillis) {
-        return readTraffic(nowMillis, TrafficLog::listPoints).stream()
-                .map(each -> new HarmList.Point(
-                        ApiValues.time((each.step() + 1) * steps.millis()),
-                        Math.round(each.succeeded()),
-                        Math.round(each.failed()),
-                        Math.round(each.other()),
-                        Float.isFinite(each.meanSeconds()) ? Math.round(10_000.0 * each.meanSeconds()) / 10.0 : null,
-                        each.errorLines()))
-                .toList();
+    /** Stores what has changed. */
+    void publish(StoreView view, long nowMillis) {
+        bake.finding()
+                .ifPresentOrElse(
+                        found -> reporter.publish(view, found, listSuspects(found), nowMillis),
+                        () -> reporter.end(nowMillis));
+
+        boolean reports = bake.hasReference() || readTraffic(nowMillis, TrafficLog::isReporting);
+        bake.takeVerdicts().forEach((number, verdict) -> {
+            TracedWrite write = writes.get(number);
+            // An application that reports nothing is followed only for its deaths.
+            if (verdict.result() == BakeVerdict.Result.BAKING && !reports) untilMillis.remove(number);
+            else if ((write == null || !write.isTuningStep())
+                    && (untilMillis.containsKey(number) || verdict.result() == BakeVerdict.Result.WORSE))
+                storeResult(view, number, verdict);
+        });
+        writes.keySet().removeIf(each -> !bake.concerns(each));
+        untilMillis.keySet().retainAll(writes.keySet());
+        reactions.keySet().retainAll(writes.keySet());
+        if (!bake.isOver()) storeCheckpoint(nowMillis);
     }
 
-    private void endReport(long nowMillis) {
-        HarmReport open = report;
-        if (open == null) return;
-        if (Bake.isExpired(open.harm(), steps.at(nowMillis) - steps.at(open.foundMillis())))
-            services.delete.accept(HarmReport.key(application));
-        else
-            store(new HarmReport(
-                    open.environment(),
-                    open.application(),
-                    State.RECOVERED,
-                    open.harm(),
-                    open.foundMillis(),
-                    open.suspects(),
-                    "",
-                    List.of(),
-                    true));
-        report = null;
+    private void storeResult(StoreView view, long write, BakeVerdict verdict) {
+        TracedWrite reaction = verdict.result() == BakeVerdict.Result.BAKING ? null : reactions.get(write);
+        BakeVerdict shown = reaction == null ? verdict : verdict.withRemark(describeReaction(view, reaction));
+        context.store()
+                .accept(new BakeRecord(application.application(), shown, untilMillis.getOrDefault(write, 0L))
+                        .store(write));
     }
 
-    private void store(HarmReport next) {
-        if (report == null || report.state() != next.state())
-            LOG.atLevel(next.state() == State.RECOVERED ? Level.INFO : Level.WARN)
-                    .log(
-                            "event=harm application={}/{} state={} kind={}",
-                            next.environment(),
-                            next.application(),
-                            next.state().word(),
-                            next.harm().kind());
-        report = next;
-        services.store.accept(Operation.Put.of(HarmReport.key(application), Records.write(next)));
+    /** A policy that turns a feature off can end the harm before it is reported. */
+    private static String describeReaction(StoreView view, TracedWrite step) {
+        String keys = String.join(", ", step.listKeys(view, any -> true).first());
+        return Excerpts.truncate("after it, " + step.readAuthor(view) + " changed " + keys, REACTION_LENGTH_MAX);
+    }
+
+    private void storeCheckpoint(long nowMillis) {
+        String deployment =
+                findDeployment(List.copyOf(writes.values()), nowMillis).orElse("");
+        BakeCheckpoint before = stored;
+        if (before != null
+                && before.reference().step() == bake.referenceStep()
+                && before.writes().containsAll(writes.keySet())
+                && (deployment.isEmpty() || !before.deployment().isEmpty())) return;
+        stored = new BakeCheckpoint(bake.summarizeReference(), List.copyOf(writes.keySet()), deployment);
+        context.store().accept(stored.store(application));
     }
 
     boolean isOver() {

@@ -10,6 +10,8 @@ import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
+import dev.attune.services.autopilot.Decided;
+import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.tuning.bake.Harm;
@@ -22,18 +24,20 @@ import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Undoes a write after which an application is clearly worse, as a person would, and only if nothing speaks against it. Thread-safe; blocks. */
+/** Undoes a write or a tuning step after which an application is clearly worse, as a person would, and only if nothing speaks against it. Thread-safe; blocks. */
 final class AutomaticUndo {
     /** No user or token can have a name with a colon. */
-    private static final String AUTHOR = "attune:bake-time";
+    static final String AUTHOR = "attune:bake-time";
 
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticUndo.class);
     private static final Principal CALLER = new Principal(AUTHOR, Optional.of(Role.ADMIN), "");
 
     private final UndoService service;
+    private final TuningSteps tuning;
 
-    AutomaticUndo(UndoService service) {
+    AutomaticUndo(UndoService service, TuningSteps tuning) {
         this.service = service;
+        this.tuning = tuning;
     }
 
     /** Returns why the suspects of some harm must not be undone automatically. */
@@ -74,20 +78,39 @@ final class AutomaticUndo {
 
     static boolean isUndoable(TracedWrite write) {
         return write.files().stream()
-                .anyMatch(each -> each.action() != WriteRecord.Action.RESTART && !changesRule(each));
+                .anyMatch(each -> each.action() != WriteRecord.Action.RESTART
+                        && each.action() != WriteRecord.Action.TUNING
+                        && !changesRule(each));
     }
 
     private static boolean changesRule(WriteRecord.Edit edit) {
         return edit.rule() != null && edit.action() != WriteRecord.Action.CANARY_RELEASE;
     }
 
-    /** Returns the command with which a person undoes a write; empty if there is none. */
-    static String toCommand(TracedWrite write) {
+    /** Returns the command with which a person undoes a write or a tuning step; empty if there is none. */
+    String toCommand(StoreView view, TracedWrite write) {
+        if (write.isTuningStep())
+            return findDecision(view, write)
+                    .map(each -> "attune tune revert " + write.environment() + "/"
+                            + each.file().application() + "/" + each.policy() + " " + each.number())
+                    .orElse("");
         if (isUndoable(write)) return "attune rollback " + write.environment() + " --write " + write.revision();
         WriteRecord.Edit edit = write.files().get(0);
         return changesRule(edit) && edit.action() != WriteRecord.Action.CANARY_DROP
                 ? "attune canary drop " + edit.file() + " " + edit.rule()
                 : "";
+    }
+
+    private Optional<Decided> findDecision(StoreView view, TracedWrite step) {
+        WriteRecord.Edit edit = step.readFirstEdit(view);
+        return edit.after() > 0 ? tuning.find(CALLER, edit.file(), edit.after()) : Optional.empty();
+    }
+
+    /** Reverts a tuning step, and returns whether that was possible. */
+    boolean takeBack(StoreView view, TracedWrite step, String reason) {
+        return findDecision(view, step)
+                .filter(each -> tuning.takeBack(CALLER, each, reason))
+                .isPresent();
     }
 
     /** Undoes a write without a vote, because harmed instances may not respond. Returns why that failed. */

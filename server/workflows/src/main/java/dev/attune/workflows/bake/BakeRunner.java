@@ -5,8 +5,11 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.Bytes;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.autopilot.TuningSteps;
+import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.bake.HarmReport;
 import dev.attune.services.bake.OpenHarm;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -14,17 +17,22 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.rules.RuleChecker;
+import dev.attune.tuning.bake.Bake;
 import dev.attune.workflows.history.TracedWrite;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteFeed;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,8 +40,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives every write a bake time in each application that uses it and reports metrics or logs. It runs on the leader, and keeps its state in memory
- * like the metrics. A new leader continues only with the findings. Not thread-safe; blocks.
+ * Gives every write a bake time in each application that uses it and reports metrics or logs. It runs on the leader. The next leader continues
+ * from the findings and the {@link BakeCheckpoint}s. Not thread-safe; blocks.
  */
 public final class BakeRunner {
     private static final int OPEN_WRITES_MAX = 1_000;
@@ -43,46 +51,62 @@ public final class BakeRunner {
     private final TrafficSource traffic;
     private final WriteFeed feed;
     private final Clock clock;
-    private final ApplicationBake.Services services;
+    private final BakeContext context;
+    private final StoredReferences references;
     private final Map<InstanceScope, ApplicationBake> bakes = new LinkedHashMap<>();
     private final List<OpenWrite> inProgress = new ArrayList<>();
     // What a round fails to store waits for the next one.
     private final Map<Bytes, Operation> unstored = new LinkedHashMap<>();
     private long leadingSinceMillis = Long.MAX_VALUE;
+    private long inheritedRevision;
 
-    private record OpenWrite(TracedWrite write, List<InstanceScope> users) {}
+    private record OpenWrite(TracedWrite write, List<InstanceScope> users, boolean isOnCanary) {}
 
-    public BakeRunner(KeyspaceClient store, TrafficSource traffic, WriteFeed feed, UndoService undo, Clock clock) {
+    public BakeRunner(
+            KeyspaceClient store,
+            TrafficSource traffic,
+            WriteFeed feed,
+            UndoService undo,
+            TuningSteps tuning,
+            Clock clock) {
         this.store = store;
         this.traffic = traffic;
         this.feed = feed;
         this.clock = clock;
-        this.services = new ApplicationBake.Services(
+        this.context = new BakeContext(
                 traffic,
-                new AutomaticUndo(undo),
+                new AutomaticUndo(undo, tuning),
                 put -> unstored.put(put.key(), put),
                 key -> unstored.put(key, Operation.Delete.of(key)));
+        this.references = new StoredReferences(context);
     }
 
     /** Must be called about once a second. */
     public void runRound() {
         long since = traffic.sinceMillis();
         if (since == Long.MAX_VALUE) return;
-        if (since != leadingSinceMillis) takeOver(since);
+        if (since != leadingSinceMillis) {
+            new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> takeOver(view, clock.millis()));
+            leadingSinceMillis = since;
+        }
 
         new Transactions(store).read(ReadLevel.STALE, view -> followWrites(view, clock.millis()));
         List<RuntimeException> failures = new ArrayList<>();
+        Set<InstanceScope> connected = new HashSet<>(traffic.listConnected());
         // All undos come first, because a shared file is the suspect of several reports.
-        forEachBake((each, view) -> each.check(view, clock.millis()), failures);
-        forEachBake((each, view) -> each.publish(view, clock.millis()), failures);
+        forEachBake(
+                (each, view) -> each.getValue().check(view, connected.contains(each.getKey()), clock.millis()),
+                failures);
+        forEachBake((each, view) -> each.getValue().publish(view, clock.millis()), failures);
         bakes.values().removeIf(ApplicationBake::isOver);
         flush();
         if (!failures.isEmpty()) throw failures.get(0);
     }
 
     /** Gives each application a new view. One that fails must not hide the harm to another. */
-    private void forEachBake(BiConsumer<ApplicationBake, StoreView> step, List<RuntimeException> failures) {
-        for (ApplicationBake each : bakes.values()) {
+    private void forEachBake(
+            BiConsumer<Map.Entry<InstanceScope, ApplicationBake>, StoreView> step, List<RuntimeException> failures) {
+        for (Map.Entry<InstanceScope, ApplicationBake> each : bakes.entrySet()) {
             try {
                 new Transactions(store).read(ReadLevel.STALE, view -> {
                     step.accept(each, view);
@@ -94,30 +118,53 @@ public final class BakeRunner {
         }
     }
 
-    private void takeOver(long sinceMillis) {
+    /** Continues what the previous leader has stored, and returns the revision that it has read. */
+    private long takeOver(StoreView view, long nowMillis) {
         bakes.clear();
         inProgress.clear();
         unstored.clear();
-        feed.skipTo(store.readRevision(ReadLevel.LINEARIZABLE));
-        for (HarmReport open : OpenHarm.list(store, HarmReport.ALL, ReadLevel.LINEARIZABLE)) {
-            List<TracedWrite> suspects = new Transactions(store).read(ReadLevel.STALE, view -> open.suspects().stream()
+        Map<InstanceScope, BakeCheckpoint> checkpoints = new LinkedHashMap<>();
+        for (KeyValue each : view.range(BakeCheckpoint.ALL))
+            checkpoints.put(InstanceScope.parse(each.key()), BakeCheckpoint.decode(each));
+        inheritedRevision = view.revision();
+        references.inherit(checkpoints, nowMillis);
+
+        SortedMap<Long, List<InstanceScope>> usersByWrite = new TreeMap<>();
+        checkpoints.forEach((application, each) -> {
+            if (!each.writes().isEmpty())
+                bakes.put(application, ApplicationBake.resume(application, context, each, nowMillis));
+            each.writes().forEach(write -> usersByWrite
+                    .computeIfAbsent(write, none -> new ArrayList<>())
+                    .add(application));
+        });
+        for (HarmReport open : OpenHarm.list(store, HarmReport.ALL, ReadLevel.STALE)) {
+            List<TracedWrite> suspects = open.suspects().stream()
                     .flatMap(each -> feed.find(view, open.environment(), each.write()).stream())
-                    .toList());
-            bakes.put(
-                    new InstanceScope(open.environment(), open.application()),
-                    ApplicationBake.resume(open, suspects, services, clock.millis()));
+                    .toList();
+            findBake(new InstanceScope(open.environment(), open.application()), nowMillis, nowMillis)
+                    .adopt(open, suspects, nowMillis);
         }
-        leadingSinceMillis = sinceMillis;
+        usersByWrite.forEach((revision, users) -> feed.find(view, users.get(0).environment(), revision)
+                .ifPresent(write -> add(view, write, users, nowMillis)));
+        bakes.values().removeIf(ApplicationBake::isOver);
+        for (InstanceScope each : checkpoints.keySet())
+            if (!bakes.containsKey(each) && references.find(each) == null)
+                context.delete().accept(BakeCheckpoint.key(each));
+        // The previous leader may not have seen its last writes.
+        feed.skipTo(checkpoints.isEmpty() ? inheritedRevision : 0);
+        return inheritedRevision;
     }
 
     /** Passes new writes and outcomes to the applications, and returns the revision up to which it has read. */
     private long followWrites(StoreView view, long nowMillis) {
-        for (Iterator<OpenWrite> open = inProgress.iterator(); open.hasNext(); ) {
+        for (ListIterator<OpenWrite> open = inProgress.listIterator(); open.hasNext(); ) {
             OpenWrite each = open.next();
             WriteResult result = each.write.readResult(view);
-            if (result.outcome() == WriteResult.Outcome.IN_PROGRESS) continue;
-            update(view, each, result, nowMillis);
-            open.remove();
+            boolean goesOn = result.outcome() == WriteResult.Outcome.IN_PROGRESS;
+            if (goesOn && (!each.isOnCanary || each.write.isOnCanary(view))) continue;
+            update(view, each.write, each.users, result, nowMillis);
+            if (goesOn) open.set(new OpenWrite(each.write, each.users, false));
+            else open.remove();
         }
 
         Map<String, List<InstanceScope>> followed = listFollowed(view, nowMillis);
@@ -146,33 +193,66 @@ public final class BakeRunner {
                 each -> settings.computeIfAbsent(each.environment(), name -> RuleChecker.readSettings(view, name));
         Predicate<InstanceScope> hasBakeTime =
                 each -> settingsOf.apply(each).bakeOrDefault().seconds() > 0;
+        Predicate<InstanceScope> undoes = each -> settingsOf.apply(each).undoesHarm();
+        List<InstanceScope> reporting = traffic.listReporting(nowMillis);
+        references.refresh(
+                reporting.stream()
+                        .filter(undoes)
+                        .filter(each -> !bakes.containsKey(each))
+                        .toList(),
+                nowMillis);
         return Stream.of(
-                        traffic.listReporting(nowMillis).stream().filter(hasBakeTime),
-                        traffic.listConnected().stream()
-                                .filter(each -> settingsOf.apply(each).undoesHarm()),
+                        reporting.stream().filter(hasBakeTime),
+                        references.listExpected(nowMillis).stream().filter(hasBakeTime),
+                        traffic.listConnected().stream().filter(undoes),
                         bakes.keySet().stream().filter(hasBakeTime))
                 .flatMap(each -> each)
                 .distinct()
                 .collect(Collectors.groupingBy(InstanceScope::environment));
     }
 
-    private void add(StoreView view, TracedWrite write, List<InstanceScope> users, long nowMillis) {
-        if (users.isEmpty()) return;
+    private void add(StoreView view, TracedWrite write, List<InstanceScope> candidates, long nowMillis) {
+        if (candidates.isEmpty()) return;
         WriteResult result = write.readResult(view);
-        OpenWrite added = new OpenWrite(write, users);
+        List<InstanceScope> users = candidates.stream()
+                .filter(each ->
+                        write.revision() > inheritedRevision || isUnfinished(view, write, result, each, nowMillis))
+                .toList();
+        if (users.isEmpty()) return;
         if (result.outcome() == WriteResult.Outcome.IN_PROGRESS) {
             if (inProgress.size() == OPEN_WRITES_MAX) return;
-            inProgress.add(added);
+            inProgress.add(new OpenWrite(write, users, write.isOnCanary(view)));
         }
-        update(view, added, result, nowMillis);
+        update(view, write, users, result, nowMillis);
     }
 
-    private void update(StoreView view, OpenWrite open, WriteResult result, long nowMillis) {
+    /** Returns whether a write from the time of an earlier leader still needs its bake time in an application. */
+    private boolean isUnfinished(
+            StoreView view, TracedWrite write, WriteResult result, InstanceScope application, long nowMillis) {
+        ApplicationBake bake = bakes.get(application);
+        if (bake != null && bake.concerns(write)) return false;
+        if (result.outcome() == WriteResult.Outcome.IN_PROGRESS) return true;
+        long ageMillis = nowMillis - Math.max(write.timeMillis(), result.timeMillis());
+        return view.get(BakeRecord.key(write.revision(), application.application()))
+                .map(stored -> BakeRecord.decode(stored).isBaking(nowMillis))
+                .orElse(ageMillis < traffic.steps().times(Bake.CONTINUED_STEPS));
+    }
+
+    private void update(
+            StoreView view, TracedWrite write, List<InstanceScope> users, WriteResult result, long nowMillis) {
         BakeSettings settings =
-                RuleChecker.readSettings(view, open.write.environment()).bakeOrDefault();
-        for (InstanceScope each : open.users)
-            bakes.computeIfAbsent(each, absent -> ApplicationBake.begin(each, services, open.write, nowMillis))
-                    .update(view, open.write, result, settings, nowMillis);
+                RuleChecker.readSettings(view, write.environment()).bakeOrDefault();
+        for (InstanceScope each : users)
+            // A tuning step has its policy's guards, and matters here only beside a write.
+            if (!write.isTuningStep() || bakes.containsKey(each))
+                findBake(each, write.timeMillis(), nowMillis).update(view, write, result, settings, nowMillis);
+    }
+
+    private ApplicationBake findBake(InstanceScope application, long writeMillis, long nowMillis) {
+        return bakes.computeIfAbsent(
+                application,
+                absent -> ApplicationBake.begin(
+                        application, context, writeMillis, references.find(application), nowMillis));
     }
 
     private void flush() {

@@ -43,6 +43,7 @@ final class ErasurePlanner {
     private static final List<String> APPLICATION_FOLDERS = List.of(
             "alerts",
             "apply/file",
+            "bake",
             "emergency",
             "harm",
             "launch-crash",

@@ -10,6 +10,9 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
@@ -48,6 +51,24 @@ public final class TracedWrite {
 
     public List<Edit> files() {
         return write.files();
+    }
+
+    public boolean isTuningStep() {
+        return write.files().stream().allMatch(each -> each.action() == Action.TUNING);
+    }
+
+    /** Returns its first edit, with the numbers of its releases if they are retained. */
+    public Edit readFirstEdit(StoreView view) {
+        return EditComparison.complete(view, write.files().get(0), write.revision());
+    }
+
+    /** Returns whether it is a protected write that has reached no more than its canaries. */
+    public boolean isOnCanary(StoreView view) {
+        return write.rollout() > 0
+                && view.get(RolloutKeys.record(environment, write.rollout()))
+                        .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
+                        .filter(each -> each.plan().isProtectedWrite() && each.phase() != Phase.DO_COMMIT)
+                        .isPresent();
     }
 
     public boolean isEmergency() {

@@ -31,9 +31,10 @@ public final class WriteFeed {
     /** Skips the writes up to a revision. */
     public void skipTo(long revision) {
         readRevision = revision;
+        headRevision = 0;
     }
 
-    /** Returns the writes of some environments since the last call, oldest first. Tuning steps, policies and refused writes are left out. */
+    /** Returns the writes of some environments since the last call, oldest first, with tuning steps. Policies and refused writes are left out. */
     public List<TracedWrite> readNew(StoreView view, Set<String> environments, long nowMillis) {
         // The chain grows within a second of each write.
         long head = view.get(AuditLink.Head.key()).map(KeyValue::modRevision).orElse(0L);
@@ -73,9 +74,6 @@ public final class WriteFeed {
     }
 
     private static boolean reachesInstances(AuditedWrite write) {
-        return write.refusal() == null
-                && write.files().stream()
-                        .anyMatch(each ->
-                                each.action() != WriteRecord.Action.TUNING && !PolicyTexts.isPolicy(each.file()));
+        return write.refusal() == null && write.files().stream().anyMatch(each -> !PolicyTexts.isPolicy(each.file()));
     }
 }

@@ -3,7 +3,9 @@ package dev.attune.workflows.bake;
 import dev.attune.access.Principal;
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -12,11 +14,14 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.auth.Callers;
+import dev.attune.services.autopilot.Decided;
 import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.bake.HarmReport;
 import dev.attune.services.bake.OpenHarm;
 import dev.attune.services.changes.ChangeService;
@@ -30,7 +35,12 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.notify.event.EventExtractor;
 import dev.attune.services.notify.event.Notification;
+import dev.attune.services.pipeline.Batch;
+import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.pipeline.WriteRecords;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.FileServices;
@@ -73,7 +83,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 
 /** A leader in virtual time, whose applications have three instances and behave as their keys say. Not thread-safe. */
-final class BakeFixture implements TrafficSource, AutoCloseable {
+final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     static final Principal ADA = Callers.administrator("ada");
     static final Principal BO = Callers.administrator("bo");
     static final Coordinate ORDERS = new Coordinate("prod", "orders", "default", "a.properties");
@@ -85,7 +95,8 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
     final Set<String> reporting = new LinkedHashSet<>(List.of("orders"));
     final List<Notification> events = new ArrayList<>();
     boolean databaseDown;
-    boolean connected = true;
+    final Set<String> connected = new LinkedHashSet<>(List.of("orders"));
+    boolean revertsSteps = true;
     String instancePrefix = "i";
     Optional<String> deployment = Optional.empty();
 
@@ -103,7 +114,8 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
     final UndoService undo;
 
     private final Map<String, TrafficLog> logs = new HashMap<>();
-    private final BakeRunner runner;
+    private final Map<Long, Runnable> stepReverts = new HashMap<>();
+    private BakeRunner runner;
     private long leadingSinceMillis = clock.millis();
     private long announcedRevision;
 
@@ -129,8 +141,37 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
                 rollouts.rollouts(),
                 audit,
                 index);
-        runner = new BakeRunner(store, this, new WriteFeed(pipeline.rolloutIndex()), undo, clock);
+        runner = createRunner();
         files.publish(ADA, ORDERS, Bytes.utf8("status=200\nother=1\n"), WHY);
+    }
+
+    private BakeRunner createRunner() {
+        return new BakeRunner(store, this, new WriteFeed(services.pipeline().rolloutIndex()), undo, this, clock);
+    }
+
+    /** Takes a step of the policy {@code tune}, and returns its revision. */
+    long tune(String key, String value) {
+        String before = readKeys("orders").getOrDefault(key, "");
+        var metadata = new ReleaseMetadata("policy tune", "", clock.millis(), ReleaseMetadata.ANY_BASE).byPolicy();
+        var edit = new FileEdit.EditKeys(ORDERS, ReleaseMetadata.ANY_BASE, List.of(KeyEdit.set(key, value)));
+        PlannedWrites plan = services.pipeline().prepare(new Batch(List.of(edit), metadata, Clearance.FULL));
+        List<Operation> writes = new ArrayList<>(plan.operations());
+        writes.addAll(WriteRecords.attachImmediate(
+                List.of(audit.record("policy tune", "tune.apply", ORDERS + " " + key, "")), plan));
+        store.run(new Operation.Txn(plan.conditions(), writes, List.of()));
+        stepReverts.put(plan.moves().get(0).after(), () -> tune(key, before));
+        return store.readRevision(ReadLevel.LINEARIZABLE);
+    }
+
+    @Override
+    public Optional<Decided> find(Principal caller, Coordinate file, long release) {
+        return Optional.of(new Decided("tune", 7, 0, file, "", "", "", release));
+    }
+
+    @Override
+    public boolean takeBack(Principal caller, Decided step, String reason) {
+        if (revertsSteps) stepReverts.get(step.release()).run();
+        return revertsSteps;
     }
 
     void setBake(BakeSettings bake) {
@@ -154,6 +195,7 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
     void changeLeader() {
         logs.clear();
         leadingSinceMillis = clock.millis();
+        runner = createRunner();
     }
 
     void pass(int seconds) {
@@ -172,7 +214,9 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
         log.advanceTo(steps().at(clock.millis()));
         for (int i = 0; i < 3; i++) {
             String instance = instancePrefix + i;
-            String status = databaseDown ? "500" : keys.getOrDefault("status", "200");
+            String status = databaseDown || keys.getOrDefault("pool", "").equals("1")
+                    ? "500"
+                    : keys.getOrDefault("status", "200");
             double count = stuck.contains(instance) ? 0 : 30;
             log.add(
                     instance,
@@ -182,7 +226,7 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
         }
     }
 
-    private Map<String, String> readKeys(String application) {
+    Map<String, String> readKeys(String application) {
         return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
             ImportGraph graph = new ImportGraph(view, "prod");
             Map<String, String> keys = new HashMap<>();
@@ -243,17 +287,20 @@ final class BakeFixture implements TrafficSource, AutoCloseable {
 
     @Override
     public List<InstanceScope> listReporting(long nowMillis) {
-        return reporting.stream().map(each -> new InstanceScope("prod", each)).toList();
+        return reporting.stream()
+                .filter(logs::containsKey)
+                .map(each -> new InstanceScope("prod", each))
+                .toList();
     }
 
     @Override
     public List<InstanceScope> listConnected() {
-        return connected ? List.of(new InstanceScope("prod", "orders")) : List.of();
+        return connected.stream().map(each -> new InstanceScope("prod", each)).toList();
     }
 
     @Override
     public <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader) {
-        TrafficLog log = logs.getOrDefault(application.application(), new TrafficLog(0));
+        TrafficLog log = logs.getOrDefault(application.application(), new TrafficLog(steps().at(nowMillis)));
         log.advanceTo(steps().at(nowMillis));
         return reader.apply(log);
     }

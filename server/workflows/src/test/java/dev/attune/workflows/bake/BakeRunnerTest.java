@@ -290,6 +290,7 @@ final class BakeRunnerTest {
                     Bytes.utf8("attune.import=infra/db.properties"),
                     WHY);
             leader.reporting.add(each);
+            leader.connected.add(each);
         }
         leader.setBake(UNDO);
         leader.pass(600);
@@ -311,6 +312,24 @@ final class BakeRunnerTest {
                 .satisfiesExactly(
                         billing -> assertThat(billing).endsWith("run: attune rollback prod --write " + own),
                         mail -> assertThat(mail).startsWith("The write was undone by attune:bake-time."));
+    }
+
+    @Test
+    void importerWithoutAnInstance_causesNoUndo() {
+        Coordinate shared = new Coordinate("prod", "infra", "default", "db.properties");
+        leader.files.publish(ADA, shared, Bytes.utf8("url=a\n"), WHY);
+        leader.settings.put(ADA, "prod", "infra", shared.file(), new FileSettings(true, "", List.of(), ""));
+        leader.set(ADA, "attune.import", "infra/db.properties");
+        leader.connected.clear();
+        leader.setBake(UNDO);
+        leader.pass(600);
+
+        long write = leader.files.set(ADA, shared, "url", "b", WHY).revision();
+        leader.databaseDown = true;
+        leader.pass(90);
+
+        assertThat(leader.readWrite(write).undone()).isNull();
+        assertThat(leader.listProblems()).singleElement().asString().contains("has no connected instance");
     }
 
     @Test
@@ -424,26 +443,6 @@ final class BakeRunnerTest {
     }
 
     @Test
-    void newLeader_leavesTheWriteUnjudged_butEndsAFinding() {
-        long harmless = leader.set(ADA, "other", "2");
-        leader.pass(60);
-        leader.changeLeader();
-        leader.pass(400);
-        assertThat(leader.readResults(harmless))
-                .containsExactly("orders not-judged: the leader changed during the bake time");
-
-        long harmful = leader.set(ADA, "status", "500");
-        leader.pass(90);
-        leader.changeLeader();
-        leader.pass(200);
-        assertThat(leader.listProblems()).hasSize(1);
-        leader.undo(BO, harmful);
-        leader.pass(80);
-
-        assertThat(listEventStates()).containsExactly("worse", "recovered");
-    }
-
-    @Test
     void redirectThatStays_endsAfterAnHour_withoutBeingCalledARecovery() {
         leader.set(ADA, "status", "301");
         leader.pass(3_600);
@@ -466,7 +465,7 @@ final class BakeRunnerTest {
         leader.pass(40);
         assertThat(leader.readResults(write)).isEmpty();
 
-        leader.connected = false;
+        leader.connected.clear();
         var crash = new CrashReport(
                 "orders", new CrashReport.Suspect(ORDERS, 2, time, false, write, time), List.of(time), 3, 3, 2, null);
         leader.store.run(new Operation.Txn(
@@ -477,7 +476,7 @@ final class BakeRunnerTest {
         assertThat(leader.readResults(write)).containsExactly("orders worse: 3 of 3 instances died");
         assertThat(listEventStates()).containsExactly("undone");
 
-        leader.connected = true;
+        leader.connected.add("orders");
         leader.pass(20);
         assertThat(listEventStates()).containsExactly("undone", "recovered");
     }

@@ -3,7 +3,9 @@ package dev.attune.autopilot.tuning.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.autopilot.tuning.api.NewestDecisions;
 import dev.attune.autopilot.tuning.service.DecisionService;
+import dev.attune.autopilot.tuning.service.StepReverter;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.GainProfile;
 import dev.attune.autopilot.tuning.state.OutcomeEntry;
@@ -147,6 +149,25 @@ class DecisionServiceTest {
                 .max()
                 .orElseThrow();
         assertThat(second).as("tried again after the bar").isGreaterThan(first);
+    }
+
+    @Test
+    void theBakeTime_takesAStepBack_unlessTuningIsSwitchedOff() {
+        bed.put(TuningFixture.POLICIES, TuningFixture.POLICY);
+        long declared = bed.read().release().number();
+        bed.steps(host, 6);
+        var steps = new StepReverter(new NewestDecisions(bed.views), bed.views, bed.commands, bed.clock);
+        var step =
+                steps.find(TuningFixture.ANA, TuningFixture.FILE, declared + 1).orElseThrow();
+        assertThat(steps.find(TuningFixture.ANA, TuningFixture.FILE, declared)).isEmpty();
+
+        bed.holds.switchOff(TuningFixture.ANA, "", "", 0, "");
+        assertThat(steps.takeBack(TuningFixture.ANA, step, "")).isFalse();
+        assertThat(bed.value()).isNotEqualTo("256");
+        bed.holds.switchOn(TuningFixture.ANA, "", "");
+
+        assertThat(steps.takeBack(TuningFixture.ANA, step, "")).isTrue();
+        assertThat(bed.value()).isEqualTo("256");
     }
 
     @Test

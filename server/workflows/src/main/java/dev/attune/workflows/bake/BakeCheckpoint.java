@@ -1,0 +1,34 @@
+package dev.attune.workflows.bake;
+
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.record.Records;
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.SystemKeys;
+import dev.attune.tuning.bake.ReferenceSummary;
+import java.util.List;
+
+/**
+ * What the next leader needs to continue an application's bake time. The names are stored, and earlier versions ignore the key.
+ *
+ * @param writes the revisions of the writes and tuning steps that are compared with the reference, some of which may have ended; none if it
+ *     was stored in advance
+ * @param deployment describes a deployment beside these writes; empty for none
+ */
+record BakeCheckpoint(ReferenceSummary reference, List<Long> writes, String deployment) {
+    static final KeyRange ALL = KeyRange.prefix(SystemKeys.of("bake/"));
+
+    static Bytes key(InstanceScope application) {
+        return ALL.start().concat(Bytes.utf8(application.toPrefix()));
+    }
+
+    static BakeCheckpoint decode(KeyValue stored) {
+        return Records.read(stored.value(), BakeCheckpoint.class);
+    }
+
+    Operation.Put store(InstanceScope application) {
+        return Operation.Put.of(key(application), Records.write(this));
+    }
+}

@@ -1,0 +1,9 @@
+package dev.attune.workflows.bake;
+
+import dev.attune.model.Bytes;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.autopilot.TrafficSource;
+import java.util.function.Consumer;
+
+/** What the bake times of all applications share. {@code store} and {@code delete} take effect at the end of the round. */
+record BakeContext(TrafficSource traffic, AutomaticUndo undo, Consumer<Operation.Put> store, Consumer<Bytes> delete) {}

@@ -22,6 +22,8 @@
     <module>domain/api</module>
     <module>domain/config</module>
     <module>domain/rollout</module>
+    <module>domain/signals</module>
+    <module>domain/health</module>
     <module>domain/tuning</module>
     <module>server/http</module>
     <module>server/services</module>
@@ -143,6 +145,8 @@
       <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus-paxos</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-rollout</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.attune</groupId><artifactId>attune-signals</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.attune</groupId><artifactId>attune-health</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-access</artifactId><version>${project.version}</version></dependency>

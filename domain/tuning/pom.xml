@@ -10,16 +10,13 @@
   </parent>
 
   <artifactId>attune-tuning</artifactId>
-  <description>Signals, expressions, policies, statistics, decisions, log templates. Pure.</description>
+  <description>Controllers, their decisions, and the policy files that describe them. Pure.</description>
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>
-    <dependency><groupId>com.datadoghq</groupId><artifactId>sketches-java</artifactId></dependency>
-    <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId></dependency>
-    <dependency><groupId>org.hipparchus</groupId><artifactId>hipparchus-core</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-signals</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-health</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
-    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
-    <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 

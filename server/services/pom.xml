@@ -20,6 +20,8 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-http</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-config</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-rollout</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-signals</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-health</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -16,6 +16,8 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-signals</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-health</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId></dependency>
     <!-- Started as processes of its own from this class path unless a distribution is named. -->
     <dependency><groupId>dev.attune</groupId><artifactId>attune-server</artifactId><scope>runtime</scope></dependency>

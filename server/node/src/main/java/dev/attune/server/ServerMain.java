@@ -16,7 +16,7 @@ import dev.attune.server.node.Restore;
 import dev.attune.server.node.WitnessNode;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.autopilot.PrometheusServer;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;

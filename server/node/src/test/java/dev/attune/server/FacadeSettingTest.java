@@ -9,7 +9,7 @@ import dev.attune.ports.Ports;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;

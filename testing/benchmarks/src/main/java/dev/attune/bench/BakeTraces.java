@@ -1,11 +1,11 @@
 package dev.attune.bench;
 
-import dev.attune.tuning.bake.Bake;
-import dev.attune.tuning.bake.BakeVerdict;
-import dev.attune.tuning.bake.Harm;
-import dev.attune.tuning.bake.TrafficLog;
-import dev.attune.tuning.traffic.Responses;
-import dev.attune.tuning.traffic.Traffic;
+import dev.attune.health.bake.Bake;
+import dev.attune.health.bake.BakeVerdict;
+import dev.attune.health.bake.Harm;
+import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.routes.Responses;
+import dev.attune.health.routes.Traffic;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

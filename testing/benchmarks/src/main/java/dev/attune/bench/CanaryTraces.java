@@ -1,6 +1,6 @@
 package dev.attune.bench;
 
-import dev.attune.tuning.policy.CanaryJudge.Result;
+import dev.attune.health.canary.CanaryJudge.Result;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.attune.bench;
 
-import dev.attune.tuning.bake.TrafficLog;
-import dev.attune.tuning.traffic.Responses;
+import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.routes.Responses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,28 +1,26 @@
 package dev.attune.bench;
 
-import dev.attune.tuning.bake.CanaryRule;
-import dev.attune.tuning.bake.TrafficLog;
-import dev.attune.tuning.bake.Visibility;
-import dev.attune.tuning.expression.Language;
-import dev.attune.tuning.policy.CanaryJudge;
-import dev.attune.tuning.policy.GuardMetrics;
-import dev.attune.tuning.policy.GuardSpec;
-import dev.attune.tuning.policy.PolicyReader;
-import dev.attune.tuning.policy.StageAnalysis;
-import dev.attune.tuning.policy.StageReadings;
-import dev.attune.tuning.policy.TrafficRecorder;
-import dev.attune.tuning.signal.ComparisonSide;
-import dev.attune.tuning.signal.ConnectedInstances;
-import dev.attune.tuning.signal.Disturbances;
-import dev.attune.tuning.signal.Sample;
-import dev.attune.tuning.signal.SeriesId;
-import dev.attune.tuning.signal.SignalLimits;
-import dev.attune.tuning.signal.SignalStore;
-import dev.attune.tuning.signal.Steps;
-import dev.attune.tuning.traffic.Traffic;
-import dev.attune.tuning.traffic.TrafficHistory;
-import dev.attune.tuning.verdict.StageEvaluator;
-import dev.attune.tuning.verdict.StageEvidence;
+import dev.attune.health.bake.CanaryRule;
+import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.bake.Visibility;
+import dev.attune.health.canary.CanaryJudge;
+import dev.attune.health.guards.GuardMetrics;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.health.guards.StageAnalysis;
+import dev.attune.health.guards.StageReadings;
+import dev.attune.health.guards.TrafficRecorder;
+import dev.attune.health.routes.Traffic;
+import dev.attune.health.routes.TrafficHistory;
+import dev.attune.health.verdict.StageEvaluator;
+import dev.attune.health.verdict.StageEvidence;
+import dev.attune.signals.series.ComparisonSide;
+import dev.attune.signals.series.ConnectedInstances;
+import dev.attune.signals.series.Disturbances;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.SeriesId;
+import dev.attune.signals.series.SignalLimits;
+import dev.attune.signals.series.SignalStore;
+import dev.attune.signals.series.Steps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +41,7 @@ final class ReplayedFleet {
     private static final StageEvaluator EVALUATOR = new StageEvaluator(
             StageEvaluator.DEFAULT.alpha(), STEPS.times(CanaryRule.STAGE_STEPS), StageEvaluator.DEFAULT.pointsMin());
 
-    private final List<GuardSpec> guards = new PolicyReader(Language.shared()).guards(CanaryRule.GUARDS);
+    private final List<GuardSpec> guards = CanaryJudge.GUARDS;
     private final SignalStore store = new SignalStore(APPLICATION, SignalLimits.DEFAULT);
     private final Map<Source, RequestTimer> timers = new LinkedHashMap<>();
     private final RecordedTrace trace;

@@ -1,5 +1,7 @@
 package dev.attune.tuning.backtest;
 
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.SignalQuery;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Decision;
@@ -7,13 +9,11 @@ import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.Outcome;
 import dev.attune.tuning.decision.Tick;
-import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.guard.Budget;
 import dev.attune.tuning.guard.GuardFacts;
 import dev.attune.tuning.guard.RefusalReason;
 import dev.attune.tuning.policy.PolicyInputs;
 import dev.attune.tuning.policy.TuningPolicy;
-import dev.attune.tuning.signal.SignalQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

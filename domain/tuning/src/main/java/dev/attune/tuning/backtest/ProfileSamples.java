@@ -1,10 +1,10 @@
 package dev.attune.tuning.backtest;
 
+import dev.attune.signals.expression.Evaluation;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.SignalQuery;
 import dev.attune.tuning.control.Model;
-import dev.attune.tuning.expression.Evaluation;
-import dev.attune.tuning.expression.Expression;
-import dev.attune.tuning.expression.Facts;
-import dev.attune.tuning.signal.SignalQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

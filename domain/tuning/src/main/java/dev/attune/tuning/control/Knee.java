@@ -1,6 +1,6 @@
 package dev.attune.tuning.control;
 
-import dev.attune.tuning.statistic.Moments;
+import dev.attune.signals.statistic.Moments;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.attune.tuning.control;
 
-import dev.attune.tuning.statistic.LeastSquares;
-import dev.attune.tuning.statistic.Moments;
+import dev.attune.signals.statistic.LeastSquares;
+import dev.attune.signals.statistic.Moments;
 import java.util.ArrayList;
 import java.util.List;
 

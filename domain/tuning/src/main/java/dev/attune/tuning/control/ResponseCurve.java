@@ -1,6 +1,6 @@
 package dev.attune.tuning.control;
 
-import dev.attune.tuning.statistic.LeastSquares;
+import dev.attune.signals.statistic.LeastSquares;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.attune.tuning.decision;
 
+import dev.attune.signals.expression.Evaluation;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
 import dev.attune.tuning.control.GoalStep;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
-import dev.attune.tuning.expression.Evaluation;
 import dev.attune.tuning.guard.RefusalReason;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -2,10 +2,10 @@ package dev.attune.tuning.decision;
 
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
+import dev.attune.signals.expression.Evaluation;
+import dev.attune.signals.series.Reading;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.expression.Evaluation;
 import dev.attune.tuning.guard.GuardFacts;
-import dev.attune.tuning.signal.Reading;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,8 +1,9 @@
 package dev.attune.tuning.policy;
 
-import dev.attune.tuning.expression.Expression;
-import dev.attune.tuning.signal.PromQlTemplate;
-import dev.attune.tuning.verdict.Guard;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.health.verdict.Guard;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.series.PromQlTemplate;
 import org.yaml.snakeyaml.nodes.Node;
 
 /** Reads the guards that hold PromQL or name an alert. */

@@ -1,8 +1,8 @@
 package dev.attune.tuning.policy;
 
-import dev.attune.tuning.expression.Expression;
-import dev.attune.tuning.expression.ExpressionException;
-import dev.attune.tuning.expression.Language;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.expression.ExpressionException;
+import dev.attune.signals.expression.Language;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.attune.tuning.policy;
 
-import dev.attune.tuning.expression.CronSchedule;
+import dev.attune.signals.expression.CronSchedule;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,14 +1,14 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.signals.expression.Evaluation;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.Reading;
+import dev.attune.signals.series.SignalQuery;
+import dev.attune.signals.statistic.Moments;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.decision.Tick;
-import dev.attune.tuning.expression.Evaluation;
-import dev.attune.tuning.expression.Expression;
-import dev.attune.tuning.expression.Facts;
-import dev.attune.tuning.signal.Reading;
-import dev.attune.tuning.signal.SignalQuery;
-import dev.attune.tuning.statistic.Moments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

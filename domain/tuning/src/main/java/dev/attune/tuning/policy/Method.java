@@ -1,8 +1,8 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.signals.expression.Expression;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.ThresholdController;
-import dev.attune.tuning.expression.Expression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

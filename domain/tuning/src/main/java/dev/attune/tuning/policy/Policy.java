@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.health.guards.GuardSpec;
 import dev.attune.model.config.Names;
 import java.util.List;
 

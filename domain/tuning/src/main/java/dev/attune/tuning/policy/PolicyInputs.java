@@ -1,13 +1,13 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.signals.expression.Evaluation;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.SignalQuery;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
 import dev.attune.tuning.decision.Tick;
-import dev.attune.tuning.expression.Evaluation;
-import dev.attune.tuning.expression.Expression;
-import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.guard.GuardFacts;
-import dev.attune.tuning.signal.SignalQuery;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,18 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.health.verdict.Guard;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.expression.Language;
+import dev.attune.signals.expression.Language.Result;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.Steps;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
 import dev.attune.tuning.decision.Mode;
-import dev.attune.tuning.expression.Expression;
-import dev.attune.tuning.expression.Language;
-import dev.attune.tuning.expression.Language.Result;
 import dev.attune.tuning.policy.Policy.Metadata;
 import dev.attune.tuning.policy.RolloutPolicy.Stage;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.Steps;
-import dev.attune.tuning.verdict.Guard;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -337,7 +338,7 @@ public final class PolicyReader {
                         given.name(),
                         given.scale(),
                         given.worse(),
-                        fields.number("margin", aspect.margin),
+                        fields.number("margin", aspect.margin()),
                         given.critical(),
                         given.limit()),
                 aspect);

@@ -1,8 +1,8 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.signals.expression.CronSchedule;
+import dev.attune.signals.series.Steps;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.expression.CronSchedule;
-import dev.attune.tuning.signal.Steps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

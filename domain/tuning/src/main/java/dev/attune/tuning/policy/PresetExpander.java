@@ -1,6 +1,6 @@
 package dev.attune.tuning.policy;
 
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.attune.tuning.policy;
 
-import dev.attune.tuning.statistic.Moments;
-import dev.attune.tuning.statistic.Points;
+import dev.attune.signals.statistic.Moments;
+import dev.attune.signals.statistic.Points;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

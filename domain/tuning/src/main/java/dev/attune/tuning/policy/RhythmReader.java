@@ -1,11 +1,11 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.signals.series.Quality;
+import dev.attune.signals.series.Steps;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.OnMissing;
 import dev.attune.tuning.guard.Limits;
-import dev.attune.tuning.signal.Quality;
-import dev.attune.tuning.signal.Steps;
 import java.util.List;
 import org.yaml.snakeyaml.nodes.Node;
 

@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.health.guards.GuardSpec;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package dev.attune.tuning.policy;
 
-import dev.attune.tuning.expression.Expression;
-import dev.attune.tuning.expression.Facts;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.SignalQuery;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.SignalQuery;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,5 +1,12 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.health.guards.GuardMetrics;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.signals.expression.Expression;
+import dev.attune.signals.series.Quality;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.SentMetrics;
+import dev.attune.signals.series.Steps;
 import dev.attune.tuning.control.Controller;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
@@ -12,13 +19,8 @@ import dev.attune.tuning.decision.Climber;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.OnMissing;
-import dev.attune.tuning.expression.Expression;
 import dev.attune.tuning.guard.GuardChain;
 import dev.attune.tuning.guard.Limits;
-import dev.attune.tuning.signal.Quality;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.SentMetrics;
-import dev.attune.tuning.signal.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,20 +2,20 @@ package dev.attune.tuning.backtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.expression.Language;
+import dev.attune.signals.series.ConnectedInstances;
+import dev.attune.signals.series.Quality;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.SeriesId;
+import dev.attune.signals.series.SignalLimits;
+import dev.attune.signals.series.SignalQuery;
+import dev.attune.signals.series.SignalStore;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.expression.Facts;
-import dev.attune.tuning.expression.Language;
 import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.PolicyReader;
 import dev.attune.tuning.policy.TuningPolicy;
-import dev.attune.tuning.signal.ConnectedInstances;
-import dev.attune.tuning.signal.Quality;
-import dev.attune.tuning.signal.Sample;
-import dev.attune.tuning.signal.SeriesId;
-import dev.attune.tuning.signal.SignalLimits;
-import dev.attune.tuning.signal.SignalQuery;
-import dev.attune.tuning.signal.SignalStore;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,10 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.load.Noise;
+import dev.attune.signals.statistic.Moments;
 import dev.attune.tuning.control.HillClimb;
 import dev.attune.tuning.control.ValueRange;
-import dev.attune.tuning.statistic.Moments;
 import java.util.Arrays;
 import java.util.Collections;
 import org.junit.jupiter.api.DisplayName;

@@ -1,11 +1,12 @@
 package dev.attune.tuning.plant;
 
-import dev.attune.tuning.verdict.Guard;
-import dev.attune.tuning.verdict.GuardEvidence;
-import dev.attune.tuning.verdict.StageEvaluator;
-import dev.attune.tuning.verdict.StageEvidence;
-import dev.attune.tuning.verdict.StageVerdict;
-import dev.attune.tuning.verdict.Verdict;
+import dev.attune.harness.load.Noise;
+import dev.attune.health.verdict.Guard;
+import dev.attune.health.verdict.GuardEvidence;
+import dev.attune.health.verdict.StageEvaluator;
+import dev.attune.health.verdict.StageEvidence;
+import dev.attune.health.verdict.StageVerdict;
+import dev.attune.health.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,8 +3,8 @@ package dev.attune.tuning.plant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.harness.junit.OnlyInLongRun;
-import dev.attune.tuning.verdict.StageEvaluator;
-import dev.attune.tuning.verdict.Verdict;
+import dev.attune.health.verdict.StageEvaluator;
+import dev.attune.health.verdict.Verdict;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

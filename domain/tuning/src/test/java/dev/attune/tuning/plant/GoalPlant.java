@@ -2,6 +2,7 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.signals.expression.Evaluation;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
 import dev.attune.tuning.control.KeyDirection;
@@ -15,7 +16,6 @@ import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.OnMissing;
 import dev.attune.tuning.decision.Replay;
 import dev.attune.tuning.decision.Tick;
-import dev.attune.tuning.expression.Evaluation;
 import dev.attune.tuning.guard.GuardChain;
 import dev.attune.tuning.guard.GuardFacts;
 import dev.attune.tuning.guard.Limits;

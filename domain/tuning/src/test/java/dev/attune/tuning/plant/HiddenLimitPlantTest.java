@@ -2,10 +2,11 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.load.Noise;
+import dev.attune.signals.statistic.Moments;
 import dev.attune.tuning.control.HillClimb;
 import dev.attune.tuning.control.SafetyBound;
 import dev.attune.tuning.control.ValueRange;
-import dev.attune.tuning.statistic.Moments;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

@@ -1,12 +1,13 @@
 package dev.attune.tuning.plant;
 
-import dev.attune.tuning.expression.Language;
+import dev.attune.harness.load.Noise;
+import dev.attune.signals.expression.Language;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.SeriesId;
+import dev.attune.signals.series.SignalLimits;
+import dev.attune.signals.series.SignalStore;
 import dev.attune.tuning.policy.PolicyReader;
-import dev.attune.tuning.signal.Sample;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.SeriesId;
-import dev.attune.tuning.signal.SignalLimits;
-import dev.attune.tuning.signal.SignalStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.load.Noise;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.ValueRange;

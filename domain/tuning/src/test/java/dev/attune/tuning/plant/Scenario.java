@@ -1,5 +1,6 @@
 package dev.attune.tuning.plant;
 
+import dev.attune.harness.load.Noise;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 

@@ -1,20 +1,20 @@
 package dev.attune.tuning.plant;
 
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.ConnectedInstances;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.SignalLimits;
+import dev.attune.signals.series.SignalQuery;
+import dev.attune.signals.series.SignalStore;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Decision;
 import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.Tick;
-import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.guard.GuardFacts;
 import dev.attune.tuning.policy.PolicyInputs;
 import dev.attune.tuning.policy.TuningPolicy;
-import dev.attune.tuning.signal.ConnectedInstances;
-import dev.attune.tuning.signal.Sample;
-import dev.attune.tuning.signal.SignalLimits;
-import dev.attune.tuning.signal.SignalQuery;
-import dev.attune.tuning.signal.SignalStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.attune.tuning.plant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.signals.statistic.Moments;
 import dev.attune.tuning.plant.ScenarioRun.Change;
-import dev.attune.tuning.statistic.Moments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.attune.tuning.plant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.harness.junit.RunScope;
+import dev.attune.signals.statistic.Moments;
 import dev.attune.tuning.control.GoalStep;
-import dev.attune.tuning.statistic.Moments;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

@@ -1,7 +1,8 @@
 package dev.attune.tuning.plant;
 
-import dev.attune.tuning.signal.Sample;
-import dev.attune.tuning.signal.SeriesId;
+import dev.attune.harness.load.Noise;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.SeriesId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

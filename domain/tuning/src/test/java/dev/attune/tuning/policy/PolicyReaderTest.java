@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.attune.health.canary.CanaryJudge;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.signals.expression.Language;
+import dev.attune.signals.series.Selector;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.OnMissing;
-import dev.attune.tuning.expression.Language;
-import dev.attune.tuning.signal.Selector;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -72,6 +74,12 @@ class PolicyReaderTest {
               onInconclusive: hold
               guardsFrom: orders-queue
             """;
+
+    @Test
+    void builtInGuards_areWhatTheirTextSays() {
+        assertThat(READER.guards("guards: [default, default]")).isEqualTo(GuardSpec.Http.defaults());
+        assertThat(READER.guards(CanaryJudge.GUARDS_YAML)).isEqualTo(CanaryJudge.GUARDS);
+    }
 
     @Test
     void aGoalPolicy_isReadWhole() {

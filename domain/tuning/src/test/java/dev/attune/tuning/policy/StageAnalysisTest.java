@@ -2,21 +2,25 @@ package dev.attune.tuning.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.tuning.expression.Language;
-import dev.attune.tuning.signal.ComparisonSide;
-import dev.attune.tuning.signal.ConnectedInstances;
-import dev.attune.tuning.signal.Disturbances;
-import dev.attune.tuning.signal.ExternalQuery;
-import dev.attune.tuning.signal.Reading;
-import dev.attune.tuning.signal.Sample;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.SeriesId;
-import dev.attune.tuning.signal.SignalLimits;
-import dev.attune.tuning.signal.SignalStore;
-import dev.attune.tuning.verdict.StageEvaluator;
-import dev.attune.tuning.verdict.StageEvidence;
-import dev.attune.tuning.verdict.StageVerdict;
-import dev.attune.tuning.verdict.Verdict;
+import dev.attune.health.guards.GuardMetrics;
+import dev.attune.health.guards.GuardSampler;
+import dev.attune.health.guards.StageAnalysis;
+import dev.attune.health.guards.StageReadings;
+import dev.attune.health.verdict.StageEvaluator;
+import dev.attune.health.verdict.StageEvidence;
+import dev.attune.health.verdict.StageVerdict;
+import dev.attune.health.verdict.Verdict;
+import dev.attune.signals.expression.Language;
+import dev.attune.signals.series.ComparisonSide;
+import dev.attune.signals.series.ConnectedInstances;
+import dev.attune.signals.series.Disturbances;
+import dev.attune.signals.series.ExternalQuery;
+import dev.attune.signals.series.Reading;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.SeriesId;
+import dev.attune.signals.series.SignalLimits;
+import dev.attune.signals.series.SignalStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -179,7 +183,7 @@ class StageAnalysisTest {
 
     @Test
     void chartsOfDefaultGuards_showEachGroup() {
-        store.want(HttpMetrics.selectors(), List.of());
+        store.want(GuardMetrics.listHttpSelectors(), List.of());
         for (long at = CHANGED; at < NOW; at += 10_000) {
             for (String id : sides.keySet()) {
                 boolean canary = id.equals("a");
@@ -197,7 +201,7 @@ class StageAnalysisTest {
 
     @Test
     void fastRouteThatFails_movesNeitherTheChartNorTheVerdictOfLatency() {
-        store.want(HttpMetrics.selectors(), List.of());
+        store.want(GuardMetrics.listHttpSelectors(), List.of());
         for (long at = CHANGED; at < NOW; at += 10_000) {
             for (String id : sides.keySet()) {
                 offerRequests(id, at, "count", "200", 100);

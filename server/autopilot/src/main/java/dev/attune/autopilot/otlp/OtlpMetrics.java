@@ -3,7 +3,7 @@ package dev.attune.autopilot.otlp;
 import dev.attune.autopilot.signals.SignalBatch;
 import dev.attune.model.signal.Measurement;
 import dev.attune.model.signal.MetricNames;
-import dev.attune.tuning.signal.Sample;
+import dev.attune.signals.series.Sample;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;

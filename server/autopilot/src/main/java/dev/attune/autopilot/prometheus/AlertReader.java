@@ -2,8 +2,8 @@ package dev.attune.autopilot.prometheus;
 
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.model.text.SpellChecker;
-import dev.attune.tuning.signal.ExternalQuery;
-import dev.attune.tuning.signal.Reading;
+import dev.attune.signals.series.ExternalQuery;
+import dev.attune.signals.series.Reading;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.tuning.signal.Reading;
+import dev.attune.signals.series.Reading;
 
 /**
  * The outcome of an instant query.

@@ -1,6 +1,6 @@
 package dev.attune.autopilot.signals;
 
-import dev.attune.tuning.template.LogSignals;
+import dev.attune.signals.template.LogSignals;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.attune.autopilot.signals;
 
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
-import dev.attune.tuning.signal.SampleOutcome;
+import dev.attune.signals.series.SampleOutcome;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Locale;

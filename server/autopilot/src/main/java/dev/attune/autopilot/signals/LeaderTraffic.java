@@ -1,9 +1,9 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.health.bake.TrafficLog;
 import dev.attune.services.autopilot.TrafficSource;
-import dev.attune.tuning.bake.TrafficLog;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

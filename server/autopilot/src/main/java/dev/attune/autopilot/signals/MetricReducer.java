@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.signal.Measurement;
 import dev.attune.model.wire.Encoder;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

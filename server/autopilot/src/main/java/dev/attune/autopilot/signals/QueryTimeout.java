@@ -2,7 +2,7 @@ package dev.attune.autopilot.signals;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.tuning.signal.SignalStore;
+import dev.attune.signals.series.SignalStore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

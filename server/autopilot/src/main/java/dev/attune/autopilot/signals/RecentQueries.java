@@ -1,6 +1,6 @@
 package dev.attune.autopilot.signals;
 
-import dev.attune.tuning.signal.Selector;
+import dev.attune.signals.series.Selector;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.attune.autopilot.signals;
 
-import dev.attune.tuning.policy.GuardMetrics;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.SignalStore.Plausible;
+import dev.attune.health.guards.GuardMetrics;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.SignalStore.Plausible;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

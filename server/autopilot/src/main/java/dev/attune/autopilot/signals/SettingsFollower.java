@@ -8,7 +8,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.tuning.signal.Selector;
+import dev.attune.signals.series.Selector;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -14,7 +14,7 @@ import dev.attune.services.autopilot.PeerChannel;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.tuning.expression.Expression;
+import dev.attune.signals.expression.Expression;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -1,6 +1,7 @@
 package dev.attune.autopilot.verdicts;
 
 import dev.attune.autopilot.signals.LeaderSignalStore;
+import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.Problems;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
@@ -15,7 +16,6 @@ import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.services.concurrent.OrderedExecutor;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.tuning.policy.GuardSpec;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package dev.attune.autopilot.verdicts;
 
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.health.verdict.StageEvidence.Canaries;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.CohortOrder;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
-import dev.attune.tuning.signal.ComparisonSide;
-import dev.attune.tuning.verdict.StageEvidence.Canaries;
+import dev.attune.signals.series.ComparisonSide;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -1,8 +1,8 @@
 package dev.attune.autopilot.verdicts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.health.verdict.Verdict;
 import dev.attune.http.Json;
-import dev.attune.tuning.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 

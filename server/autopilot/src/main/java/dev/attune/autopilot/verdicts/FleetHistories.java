@@ -1,9 +1,9 @@
 package dev.attune.autopilot.verdicts;
 
 import dev.attune.autopilot.signals.SignalScope;
-import dev.attune.tuning.policy.StageAnalysis;
-import dev.attune.tuning.policy.StageReadings.Change;
-import dev.attune.tuning.traffic.TrafficHistory;
+import dev.attune.health.guards.StageAnalysis;
+import dev.attune.health.guards.StageReadings.Change;
+import dev.attune.health.routes.TrafficHistory;
 import java.util.HashMap;
 import java.util.Map;
 

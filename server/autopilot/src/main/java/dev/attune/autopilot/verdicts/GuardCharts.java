@@ -2,11 +2,11 @@ package dev.attune.autopilot.verdicts;
 
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.autopilot.signals.SignalScope;
-import dev.attune.tuning.policy.GuardSampler;
-import dev.attune.tuning.policy.GuardSampler.GroupValues;
-import dev.attune.tuning.policy.GuardSpec;
-import dev.attune.tuning.policy.StageReview;
-import dev.attune.tuning.verdict.Guard;
+import dev.attune.health.guards.GuardSampler;
+import dev.attune.health.guards.GuardSampler.GroupValues;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.health.guards.StageReview;
+import dev.attune.health.verdict.Guard;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -3,13 +3,13 @@ package dev.attune.autopilot.verdicts;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
+import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.memory.Caches;
 import dev.attune.services.policies.GuardTexts;
-import dev.attune.tuning.expression.Language;
-import dev.attune.tuning.policy.GuardSpec;
+import dev.attune.signals.expression.Language;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.Steps;
 import dev.attune.tuning.policy.PolicyReader;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.Steps;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -9,7 +9,7 @@ import dev.attune.services.auth.ServiceMatrix;
 import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
-import dev.attune.tuning.signal.ExternalQuery;
+import dev.attune.signals.series.ExternalQuery;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,7 +2,7 @@ package dev.attune.autopilot.signals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.tuning.template.LogSignals.Mined;
+import dev.attune.signals.template.LogSignals.Mined;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import dev.attune.services.autopilot.PeerChannel;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;

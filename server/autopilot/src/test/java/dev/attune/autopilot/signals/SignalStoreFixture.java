@@ -1,7 +1,7 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.http.memory.MemoryPool;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.util.function.LongSupplier;
 
 /** Creates a leader's store for the tests of other packages. */

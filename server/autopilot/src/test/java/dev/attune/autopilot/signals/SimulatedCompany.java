@@ -7,7 +7,7 @@ import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceQuery.Sender;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

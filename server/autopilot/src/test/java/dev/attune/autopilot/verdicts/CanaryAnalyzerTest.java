@@ -18,7 +18,7 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.ArrayList;

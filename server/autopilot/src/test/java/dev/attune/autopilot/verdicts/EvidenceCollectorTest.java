@@ -2,8 +2,8 @@ package dev.attune.autopilot.verdicts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.health.verdict.Verdict;
 import dev.attune.http.Json;
-import dev.attune.tuning.verdict.Verdict;
 import org.junit.jupiter.api.Test;
 
 final class EvidenceCollectorTest {

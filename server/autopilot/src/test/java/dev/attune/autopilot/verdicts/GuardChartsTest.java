@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.signals.SignalScope;
-import dev.attune.tuning.expression.Language;
+import dev.attune.signals.expression.Language;
 import dev.attune.tuning.policy.PolicyReader;
 import org.junit.jupiter.api.Test;
 

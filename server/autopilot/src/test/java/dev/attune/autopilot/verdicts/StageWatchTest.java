@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.autopilot.signals.SimulatedCompany;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import dev.attune.ports.CrashableLink;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.problems.TaskFailures;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -13,7 +13,7 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

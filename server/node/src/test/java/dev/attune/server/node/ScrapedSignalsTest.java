@@ -11,7 +11,7 @@ import dev.attune.harness.rest.RestClient;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

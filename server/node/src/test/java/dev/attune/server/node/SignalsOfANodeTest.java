@@ -15,7 +15,7 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -7,7 +7,7 @@ import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.FileServices;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.time.Clock;
 import java.util.ServiceLoader;
 import java.util.concurrent.Executor;

@@ -1,8 +1,8 @@
 package dev.attune.services.autopilot;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.tuning.bake.TrafficLog;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.health.bake.TrafficLog;
+import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package dev.attune.services.autopilot;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.tuning.bake.Visibility;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.health.bake.Visibility;
+import dev.attune.signals.series.Steps;
 import java.util.Map;
 import java.util.Optional;
 

@@ -4,12 +4,12 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.overview.BakeInfo;
 import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
+import dev.attune.health.bake.BakeVerdict;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.tuning.bake.BakeVerdict;
 
 /**
  * The result of a write for one application. It is stored next to the audit log, and removed with the write's record. Earlier versions ignore it.

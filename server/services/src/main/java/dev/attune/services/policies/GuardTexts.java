@@ -3,12 +3,12 @@ package dev.attune.services.policies;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.health.verdict.Guard;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.tuning.policy.GuardSpec;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.verdict.Guard;
+import dev.attune.signals.series.Selector;
 import java.util.List;
 import java.util.Locale;
 

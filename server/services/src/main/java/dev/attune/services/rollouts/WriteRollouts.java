@@ -5,6 +5,8 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.health.bake.CanaryRule;
+import dev.attune.health.canary.CanaryJudge;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
@@ -41,8 +43,7 @@ import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.tuning.bake.CanaryRule;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public final class WriteRollouts {
     // The guards of a protected write decide at its deadline. The rollout waits this much longer for them.
     private static final long VERDICT_MARGIN_MILLIS = 30_000;
 
-    private static final Bytes CANARY_GUARDS = Bytes.utf8(CanaryRule.GUARDS);
+    private static final Bytes CANARY_GUARDS = Bytes.utf8(CanaryJudge.GUARDS_YAML);
 
     private final KeyspaceClient store;
     private final InstanceDirectory instances;

@@ -18,7 +18,7 @@ import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.Protection;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.rollouts.WriteRollouts;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Set;

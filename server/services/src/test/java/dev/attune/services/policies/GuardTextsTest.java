@@ -2,8 +2,8 @@ package dev.attune.services.policies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.tuning.expression.Language;
-import dev.attune.tuning.policy.GuardSpec;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.signals.expression.Language;
 import dev.attune.tuning.policy.PolicyReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;

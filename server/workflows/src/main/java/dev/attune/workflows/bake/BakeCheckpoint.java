@@ -2,12 +2,12 @@ package dev.attune.workflows.bake;
 
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
+import dev.attune.health.bake.ReferenceSummary;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.tuning.bake.ReferenceSummary;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package dev.attune.workflows.bake;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.tuning.bake.ReferenceSummary;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.health.bake.ReferenceSummary;
+import dev.attune.signals.series.Steps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -46,6 +46,8 @@ class PurityTest {
                     "dev.attune.config..",
                     "dev.attune.rollout..",
                     "dev.attune.client.rollout..",
+                    "dev.attune.signals..",
+                    "dev.attune.health..",
                     "dev.attune.tuning..",
                     "dev.attune.consensus.paxos.core..",
                     "dev.attune.consensus.paxos.message..",
@@ -180,6 +182,9 @@ class PurityTest {
                             .contains(call.getName()));
 
     @ArchTest
-    static final ArchRule tuning_computes_the_same_bits_everywhere =
-            noClasses().that().resideInAPackage("dev.attune.tuning..").should().callMethodWhere(INEXACT);
+    static final ArchRule tuning_computes_the_same_bits_everywhere = noClasses()
+            .that()
+            .resideInAnyPackage("dev.attune.signals..", "dev.attune.health..", "dev.attune.tuning..")
+            .should()
+            .callMethodWhere(INEXACT);
 }

@@ -26,7 +26,7 @@ import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.facade.ForeignProtocol;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

@@ -12,7 +12,7 @@ import dev.attune.services.facade.ForeignProtocol;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.tuning.signal.Steps;
+import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.attune.cli.ExitCode;
 import dev.attune.http.Problems;
 import dev.attune.http.RpcStatus;
 import dev.attune.model.ErrorCode;
-import dev.attune.tuning.expression.Language;
+import dev.attune.signals.expression.Language;
 import dev.attune.tuning.policy.PolicyReader;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -86,7 +86,7 @@ final class ManualReferenceTest {
     @Test
     void expressionReference_hasEveryFunctionWithAValidExample() throws IOException {
         Set<String> functions = SourceTree.search(
-                SourceTree.find("main", "domain/tuning"), "(?m)^    [A-Z_]+\\(\\s*\"(\\w+)\",\\s*\"[SWNT]*\",");
+                SourceTree.find("main", "domain/signals"), "(?m)^    [A-Z_]+\\(\\s*\"(\\w+)\",\\s*\"[SWNT]*\",");
         Page page = Page.named("docs/reference/expressions.md");
         List<String> documented = page.codeInColumn(1).stream()
                 .map(signature -> signature.replaceFirst("\\(.*", ""))

@@ -5,10 +5,10 @@ import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.services.files.DeclaredValues;
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.SignalQuery;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.expression.Facts;
 import dev.attune.tuning.policy.SizeUsage;
-import dev.attune.tuning.signal.SignalQuery;
 import java.util.List;
 import java.util.Optional;
 

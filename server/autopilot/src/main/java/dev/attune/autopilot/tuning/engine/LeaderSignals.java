@@ -2,7 +2,7 @@ package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.SignalScope;
-import dev.attune.tuning.signal.Selector;
+import dev.attune.signals.series.Selector;
 import java.time.Clock;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.attune.autopilot.tuning.engine;
 
-import dev.attune.tuning.signal.ConnectedInstances;
-import dev.attune.tuning.signal.Selector;
-import dev.attune.tuning.signal.SignalStore;
+import dev.attune.signals.series.ConnectedInstances;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.SignalStore;
 import java.util.List;
 
 /**

@@ -1,6 +1,7 @@
 package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.autopilot.tuning.state.PolicyContext;
+import dev.attune.health.guards.GuardSpec;
 import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.Stage;
@@ -10,7 +11,6 @@ import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.rollouts.RolloutRequest;
 import dev.attune.tuning.decision.ClimbTick;
 import dev.attune.tuning.policy.Action;
-import dev.attune.tuning.policy.GuardSpec;
 import dev.attune.tuning.policy.RolloutPolicy;
 import java.util.ArrayList;
 import java.util.List;

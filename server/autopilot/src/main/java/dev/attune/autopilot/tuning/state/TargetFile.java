@@ -11,8 +11,8 @@ import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.policies.PolicyCache;
+import dev.attune.signals.expression.Facts;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.expression.Facts;
 import java.util.Map;
 import java.util.Optional;
 

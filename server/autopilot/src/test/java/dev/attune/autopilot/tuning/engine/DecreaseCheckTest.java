@@ -3,8 +3,8 @@ package dev.attune.autopilot.tuning.engine;
 import static dev.attune.autopilot.tuning.engine.TuningFixture.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.tuning.signal.Sample;
-import dev.attune.tuning.signal.SeriesId;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.SeriesId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -9,7 +9,7 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
 import dev.attune.harness.load.SpringMeters;
-import dev.attune.tuning.signal.Selector;
+import dev.attune.signals.series.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

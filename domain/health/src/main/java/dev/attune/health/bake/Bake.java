@@ -1,0 +1,391 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.bake.Change.Kind;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bake time of one application. It lasts while one of its writes is recent or in progress, and while harm has not ended. Writes and tuning
+ * steps are known by their numbers. Not thread-safe.
+ */
+public final class Bake {
+    /** Five minutes. */
+    public static final int DEFAULT_STEPS = 30;
+
+    /** A new leader watches a write for at least this long, because it lacks what its predecessor saw. */
+    public static final int CONTINUED_STEPS = 18;
+
+    private static final int CHANGES_MAX = 50;
+    private static final int DAY_STEPS = 24 * TrafficLog.HOUR_STEPS;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    // In the order in which they began.
+    private final Map<Long, Change> changes = new LinkedHashMap<>();
+    private final Map<Long, BakeVerdict> verdicts = new LinkedHashMap<>();
+    private final @Nullable ReferenceSummary stored;
+    private Reference reference;
+    private @Nullable Finding finding;
+    // The writes that become the suspects if taking the finding's tuning steps back does not help.
+    private List<Long> writesBehindSteps = List.of();
+    // Earlier steps are no evidence: they came before the first write, a repair or a recovery.
+    private long fromStep = NEVER;
+    private long repairStep = NEVER;
+    private boolean repairHasHelped;
+    private boolean repairWasOfCanary;
+    private long checkedStep;
+
+    /** What the environment does about harm. */
+    public enum Reaction {
+        REPORT,
+        UNDO,
+        /** Also clears earlier writes if harm follows a later one promptly. The undo would otherwise be off on every busy day. */
+        PROTECT
+    }
+
+    /**
+     * Harm that has not ended.
+     *
+     * @param suspects the writes and tuning steps that took effect before it began
+     * @param outlastsUndo whether it was still there two minutes after an undo
+     */
+    public record Finding(Harm harm, List<Long> suspects, long step, boolean outlastsUndo) {
+        public Finding {
+            suspects = List.copyOf(suspects);
+        }
+    }
+
+    /**
+     * What the report of deaths says.
+     *
+     * @param harm null without an open report about one of the writes
+     */
+    public record Deaths(@Nullable Harm harm, boolean hasInstances) {
+        public static final Deaths NONE = new Deaths(null, true);
+    }
+
+    /**
+     * Begins a bake time for a write in a recent step.
+     *
+     * @param stored what an earlier leader knew, for as long as the log is too short; null for nothing
+     */
+    public Bake(TrafficLog log, long step, @Nullable ReferenceSummary stored) {
+        this.stored = stored;
+        reference = readReference(log, step);
+    }
+
+    /** Continues the bake time of an earlier leader. The caller adds its writes again. */
+    public static Bake resume(TrafficLog log, ReferenceSummary stored) {
+        Bake bake = new Bake(log, log.step(), stored);
+        bake.reference = stored.toReference();
+        return bake;
+    }
+
+    private Reference readReference(TrafficLog log, long step) {
+        Reference own = log.readReference(step);
+        return own.isTooShort() && stored != null && stored.isCurrent(step) ? stored.complete(own) : own;
+    }
+
+    /** Continues with the finding of an earlier leader. */
+    public void adopt(Finding open, long step) {
+        finding = open;
+        fromStep = step;
+    }
+
+    /** Returns whether harm is too old to be reported. What is not an error may be meant, as a redirect can be, and ends sooner. */
+    public static boolean isExpired(Harm harm, long ageSteps) {
+        boolean isError = harm.kind() == Harm.Kind.FAILS || harm.kind() == Harm.Kind.DIES;
+        return ageSteps > (isError ? DAY_STEPS : TrafficLog.HOUR_STEPS);
+    }
+
+    /** Notes a write that some instances may use already. Its rollout judges it, but it is a suspect if another change is followed by harm. */
+    public void begin(long write, long step, boolean isOnCanary) {
+        put(write, new Change(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true));
+    }
+
+    /** Starts the time of a write. */
+    public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
+        // A long rollout, or one write after another, must not keep a reference for ever, or one without history.
+        boolean isPoor = reference.isTooShort() || !reference.knowsLatest();
+        if (finding == null && ((isPoor && step > reference.step()) || step - reference.step() > TrafficLog.HOUR_STEPS))
+            reference = readReference(log, step);
+        boolean repairs = isUndo && (finding != null || !changes.isEmpty());
+        put(write, new Change(repairs ? Kind.REPAIR : Kind.RELEASED, step, step + steps, false));
+        verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));
+        if (repairs) noteRepair(step);
+        else fromStep = Math.min(fromStep, step + 1);
+    }
+
+    /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
+    public void noteTuningStep(long number, long step) {
+        put(number, new Change(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true));
+        fromStep = Math.min(fromStep, step + 1);
+    }
+
+    /** Notes that a write in progress was rolled back. It gets a verdict only if the application does not recover. */
+    public void rollBack(long write, long step, int steps) {
+        Change before = changes.get(write);
+        put(write, new Change(Kind.REPAIR, step, step + steps, true));
+        noteRepair(step);
+        repairWasOfCanary = before != null && before.kind() == Kind.ON_CANARY;
+    }
+
+    /** Forgets a write that no instance has used. */
+    public void refuse(long write) {
+        changes.remove(write);
+    }
+
+    /** Ends the time of a write that has been undone. It is no suspect for later harm. */
+    public void withdraw(long write) {
+        Change undone = changes.remove(write);
+        if (undone != null && !undone.judged())
+            verdicts.put(write, BakeVerdict.notJudged("it was undone before its bake time ended"));
+    }
+
+    /** Notes that the finding's tuning steps were taken back. If the harm lasts, the writes before it become the suspects. */
+    public void takeStepsBack(long step) {
+        changes.values().removeIf(each -> each.kind() == Kind.TUNING_STEP);
+        noteRepair(step);
+    }
+
+    /** Makes the writes before the harm its suspects, in place of tuning steps. Returns false if there are none. */
+    public boolean suspectWrites() {
+        if (finding == null || writesBehindSteps.isEmpty()) return false;
+        blameWritesBehindSteps(finding.harm, finding.step);
+        return true;
+    }
+
+    private void blameWritesBehindSteps(Harm harm, long foundStep) {
+        finding = new Finding(harm, writesBehindSteps, foundStep, false);
+        writesBehindSteps.forEach(each -> markWorse(each, harm.describe()));
+        writesBehindSteps = List.of();
+        repairStep = NEVER;
+    }
+
+    private void noteRepair(long step) {
+        repairStep = step;
+        repairHasHelped = false;
+        repairWasOfCanary = false;
+        fromStep = step + 1;
+        if (finding != null) finding = new Finding(finding.harm, finding.suspects, finding.step, false);
+    }
+
+    private void put(long number, Change change) {
+        changes.put(number, change);
+        if (changes.size() <= CHANGES_MAX) return;
+        long oldest = changes.entrySet().stream()
+                .min(Comparator.comparing(each -> each.getValue().kind() != Kind.TUNING_STEP))
+                .orElseThrow()
+                .getKey();
+        if (!Objects.requireNonNull(changes.remove(oldest)).judged())
+            verdicts.put(oldest, BakeVerdict.notJudged("too many writes followed it"));
+    }
+
+    /** Returns whether a step has finished since the last {@link #check}. */
+    public boolean isDue(long step) {
+        return step > checkedStep;
+    }
+
+    /** Evaluates the steps that have finished. */
+    public void check(TrafficLog log, Deaths deaths, Reaction reaction) {
+        long now = log.step();
+        checkedStep = now;
+        List<Period> steps = log.readSince(fromStep);
+        if (finding != null) follow(finding, log, steps, deaths, reaction);
+        else if (isBaking(now)) findHarm(log, steps, deaths).ifPresent(found -> report(found, now, steps, reaction));
+        if (finding != null) log.ignoreSince(reference.step());
+
+        changes.replaceAll((number, each) -> each.judged() || now <= each.endStep() ? each : judge(number, each, log));
+        // Harm that began in the time of a write takes up to two minutes to confirm.
+        changes.values().removeIf(each -> now - HarmRule.LASTING_STEPS > each.endStep());
+        if (!isBaking(now) && finding == null) {
+            fromStep = NEVER;
+            repairStep = NEVER;
+        }
+    }
+
+    /** A tuning step counts only beside a write in progress, which would otherwise be rolled back for the step's harm. */
+    private boolean isBaking(long now) {
+        boolean hasOpenWrite = changes.values().stream().anyMatch(Change::isOpen);
+        return changes.values().stream()
+                .anyMatch(each -> !each.isOpen()
+                        && now <= each.endStep() + 1
+                        && (hasOpenWrite || each.kind() != Kind.TUNING_STEP));
+    }
+
+    private Optional<HarmRule.Found> findHarm(TrafficLog log, List<Period> steps, Deaths deaths) {
+        if (deaths.harm != null) return Optional.of(new HarmRule.Found(deaths.harm, 0));
+        HarmRule rule = new HarmRule(reference, steps);
+        if (repairStep == NEVER) return rule.find(log.errors);
+        if (!isRepairOverdue(log.step()))
+            return rule.find(log.errors).filter(each -> hasCauseBesideRepair(each.harm(), steps));
+        return rule.findOnInstances()
+                .filter(each -> isLimited(each.harm(), steps))
+                .or(() -> rule.find(log.errors));
+    }
+
+    /** Returns whether other instances serve requests. If none does, the application is harmed, and not some of its instances. */
+    private static boolean isLimited(Harm harm, List<Period> steps) {
+        ResponseTable all = Period.sum(steps).instances();
+        return all.names().stream()
+                .anyMatch(each ->
+                        !harm.instances().contains(each) && all.get(each).succeeded() > 0);
+    }
+
+    private boolean isRepairOverdue(long now) {
+        return repairStep != NEVER && now > repairStep + HarmRule.LASTING_STEPS;
+    }
+
+    private boolean hasWriteSinceRepair() {
+        return changes.values().stream().anyMatch(each -> each.isWrite() && each.step() >= repairStep);
+    }
+
+    /** The rollback of a canary was never meant to repair what a released write does to all instances. */
+    private boolean hasCauseBesideRepair(Harm harm, List<Period> steps) {
+        return hasWriteSinceRepair()
+                || (repairWasOfCanary
+                        && changes.values().stream().anyMatch(each -> each.kind() == Kind.RELEASED && !each.judged())
+                        && RecoveryRule.isWidespread(harm, steps));
+    }
+
+    private void report(HarmRule.Found found, long now, List<Period> steps, Reaction reaction) {
+        Harm harm = found.harm();
+        // An application can recover while one of its many instances does not.
+        boolean isOld = !repairHasHelped || !harm.instances().isEmpty();
+        boolean followsUndo = repairStep != NEVER && isOld && !hasCauseBesideRepair(harm, steps);
+        Suspects recent = Suspects.select(
+                changes,
+                now - 1 - found.stepsSinceOnset(),
+                reaction == Reaction.PROTECT && harm.sure(),
+                RecoveryRule.isWidespread(harm, steps));
+        SortedSet<Long> suspects = new TreeSet<>(finding == null ? List.of() : finding.suspects);
+        // The report of deaths names the write itself.
+        boolean suspectsSteps =
+                harm.kind() != Harm.Kind.DIES && !recent.tuningSteps().isEmpty();
+        if (suspectsSteps) {
+            suspects.addAll(recent.tuningSteps());
+            writesBehindSteps = recent.writes();
+        }
+        if (!suspectsSteps || reaction == Reaction.REPORT || !recent.onlyStepsArePrompt())
+            suspects.addAll(recent.writes());
+        if (suspects.isEmpty() && !followsUndo) return;
+        finding = new Finding(harm, List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
+        suspects.forEach(each -> markWorse(each, harm.describe()));
+        if (followsUndo) markRepairsFailed(harm);
+        else repairStep = NEVER;
+    }
+
+    private void follow(Finding open, TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
+        long now = log.step();
+        boolean recovered = open.harm.kind() == Harm.Kind.DIES
+                ? deaths.harm == null
+                        && deaths.hasInstances
+                        && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting())
+                : RecoveryRule.hasRecovered(open.harm, steps, log);
+        if (recovered || isExpired(open.harm, now - open.step)) {
+            finding = null;
+            writesBehindSteps = List.of();
+            fromStep = Math.max(fromStep, now - TrafficLog.MINUTE_STEPS);
+            // The next write that causes these errors must be noticed too.
+            if (recovered) log.errors.forgetSince(reference.step());
+            repairHasHelped = true;
+            return;
+        }
+        // Somebody who repeats a redirect after its undo wants it, so the undo has not failed.
+        boolean isRepeated = open.harm.mayBeIntended() && hasWriteSinceRepair();
+        if (isRepairOverdue(now) && !open.outlastsUndo && !isRepeated) {
+            Harm harm = findHarm(log, steps, deaths).map(HarmRule.Found::harm).orElse(null);
+            // Without new evidence, the application may only be too quiet to show its recovery.
+            if (harm == null && (open.harm.kind() != Harm.Kind.DIES || deaths.hasInstances)) return;
+            if (harm != null && reaction != Reaction.REPORT && !writesBehindSteps.isEmpty()) {
+                blameWritesBehindSteps(harm, open.step);
+                return;
+            }
+            finding = new Finding(harm == null ? open.harm : harm, open.suspects, open.step, true);
+            markRepairsFailed(finding.harm);
+        } else if (isBaking(now) && (repairStep == NEVER || hasWriteSinceRepair())) {
+            findHarm(log, steps, deaths)
+                    .filter(each -> each.harm().exceeds(open.harm))
+                    .ifPresent(each -> report(each, now, steps, reaction));
+        }
+    }
+
+    private void markRepairsFailed(Harm harm) {
+        for (long number : List.copyOf(changes.keySet()))
+            if (Objects.requireNonNull(changes.get(number)).kind() == Kind.REPAIR)
+                markWorse(number, "not recovered: " + harm.describe());
+    }
+
+    private void markWorse(long number, String detail) {
+        changes.computeIfPresent(number, (same, change) -> change.markJudged());
+        verdicts.put(number, new BakeVerdict(BakeVerdict.Result.WORSE, detail));
+    }
+
+    private Change judge(long number, Change write, TrafficLog log) {
+        verdicts.put(
+                number,
+                finding == null
+                        ? BakeVerdict.ofQuiet(
+                                reference, log.readSince(Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep)))
+                        : BakeVerdict.notJudged("the application was already worse"));
+        return write.markJudged();
+    }
+
+    /** Returns what the writes are compared with, for the next leader. */
+    public ReferenceSummary summarizeReference() {
+        return ReferenceSummary.of(reference);
+    }
+
+    /** Returns the step at which the reference ends. */
+    public long referenceStep() {
+        return reference.step();
+    }
+
+    /** Returns whether the application had enough requests to compare the writes with. */
+    public boolean hasReference() {
+        return reference.covers(Period::total);
+    }
+
+    /** Returns the harm that has not ended. */
+    public Optional<Finding> finding() {
+        return Optional.ofNullable(finding);
+    }
+
+    /** Returns whether other instances than those of the reference serve most requests, as after a deployment. */
+    public boolean areInstancesReplaced(TrafficLog log) {
+        Period newest = Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS));
+        // A stored reference has only the busiest instances.
+        Period usual = reference.usual();
+        List<String> known = usual.instances().names();
+        double usualShare = usual.total().all() == 0
+                ? 1
+                : usual.limitTo(known).total().all() / usual.total().all();
+        return 2 * newest.limitTo(known).total().all()
+                        <= usualShare * newest.total().all()
+                && newest.total().all() > 0;
+    }
+
+    /** Removes and returns the verdicts that have changed, by write. */
+    public Map<Long, BakeVerdict> takeVerdicts() {
+        Map<Long, BakeVerdict> changed = new LinkedHashMap<>(verdicts);
+        verdicts.clear();
+        return changed;
+    }
+
+    /** Returns whether a write or a tuning step is recent, in progress or a suspect. */
+    public boolean concerns(long number) {
+        return changes.containsKey(number)
+                || writesBehindSteps.contains(number)
+                || (finding != null && finding.suspects.contains(number));
+    }
+
+    public boolean isOver() {
+        return finding == null && changes.values().stream().allMatch(each -> each.kind() == Kind.TUNING_STEP);
+    }
+}

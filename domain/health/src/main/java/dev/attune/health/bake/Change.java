@@ -1,0 +1,34 @@
+package dev.attune.health.bake;
+
+/**
+ * A write or a tuning step in a {@link Bake}.
+ *
+ * @param step when it took effect, or began
+ * @param endStep the end of its time; {@link Long#MAX_VALUE} while it is in progress
+ * @param judged whether it needs no further verdict, unless it becomes a suspect
+ */
+record Change(Kind kind, long step, long endStep, boolean judged) {
+    enum Kind {
+        /** Only one instance has it. */
+        ON_CANARY,
+        /** Any number of instances may have it. */
+        IN_PROGRESS,
+        RELEASED,
+        /** It undoes something in this bake time. */
+        REPAIR,
+        TUNING_STEP
+    }
+
+    boolean isOpen() {
+        return kind == Kind.ON_CANARY || kind == Kind.IN_PROGRESS;
+    }
+
+    /** Returns whether a person or a pipeline made it, and it is no repair. */
+    boolean isWrite() {
+        return isOpen() || kind == Kind.RELEASED;
+    }
+
+    Change markJudged() {
+        return new Change(kind, step, endStep, true);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.routes.Responses;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A way in which an application does worse than before.
+ *
+ * @param subject the route or the id of the log template; empty for all requests
+ * @param instances the instances that it is limited to; empty for the whole application
+ * @param before a share of the responses, a mean duration in seconds, or else a count that was expected
+ * @param count the requests or lines that the figures come from
+ * @param sure whether it is clear enough for an automatic undo
+ */
+public record Harm(
+        Kind kind, String subject, List<String> instances, double before, double after, long count, boolean sure) {
+    private static final int NAMES_SHOWN = 3;
+    private static final double CANARY_SHARE_MAX = 0.75;
+
+    /** The kinds of harm, the gravest first. The names are stored. */
+    public enum Kind {
+        /** Most instances have died. */
+        DIES,
+        /** 5xx responses. */
+        FAILS,
+        /** 4xx responses in place of successes. */
+        REJECTS,
+        /** Redirects in place of successes. */
+        REDIRECTS,
+        /** No request completes. */
+        SILENT,
+        SLOWS,
+        NEW_ERROR;
+
+        /** Returns the responses that show this kind of harm. */
+        double count(Responses responses) {
+            return switch (this) {
+                case FAILS -> responses.failed();
+                case REJECTS -> responses.rejected();
+                case REDIRECTS -> responses.redirected();
+                case DIES, SILENT, SLOWS, NEW_ERROR -> 0;
+            };
+        }
+    }
+
+    public Harm {
+        instances = List.copyOf(instances);
+    }
+
+    /** Returns the harm of a report of deaths. */
+    public static Harm ofDeaths(int died, int instances, boolean sure) {
+        return new Harm(Kind.DIES, "", List.of(), instances, died, instances, sure);
+    }
+
+    /** Returns whether this harm should replace an open finding: it is sure, and the other is not or is of a lesser kind. */
+    boolean exceeds(Harm open) {
+        return sure && (!open.sure || kind.compareTo(open.kind) < 0);
+    }
+
+    /** Returns whether more requests are affected than one canary among several instances gets. */
+    public boolean exceedsOneCanary() {
+        return sure && kind != Kind.DIES && after > CANARY_SHARE_MAX;
+    }
+
+    /** Returns whether a write may be meant to have this effect. */
+    public boolean mayBeIntended() {
+        return kind == Kind.REDIRECTS || kind == Kind.REJECTS;
+    }
+
+    Harm limitTo(List<String> names) {
+        return new Harm(kind, subject, names, before, after, count, false);
+    }
+
+    /** Returns the harm in words, with its figures. It quotes no log line, because that may contain a value. */
+    public String describe() {
+        String requests = count + " requests" + (subject.isEmpty() ? "" : " to " + subject);
+        String shares = " (before: " + formatShare(before) + ")";
+        String figures =
+                switch (kind) {
+                    case DIES -> Math.round(after) + " of " + count + " instances died";
+                    case FAILS -> formatShare(after) + " of " + requests + " got 5xx responses" + shares;
+                    case REJECTS -> formatShare(after) + " of " + requests + " got 4xx responses" + shares;
+                    case REDIRECTS -> formatShare(after) + " of " + requests + " were redirected" + shares;
+                    case SILENT -> "no request completed, instead of about " + Math.round(before);
+                    case SLOWS ->
+                        requests + " took " + formatDuration(after) + " on average (before: " + formatDuration(before)
+                                + ")";
+                    case NEW_ERROR -> "the log has " + count + " lines of a new error, template " + subject;
+                };
+        return instances.isEmpty() ? figures : "on " + describeInstances() + ", " + figures;
+    }
+
+    /** Returns the names of the first instances. */
+    public String describeInstances() {
+        int more = instances.size() - NAMES_SHOWN;
+        return String.join(", ", instances.subList(0, Math.min(NAMES_SHOWN, instances.size())))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    static String formatShare(double share) {
+        return String.format(Locale.ROOT, share > 0 && share < 0.095 ? "%.1f%%" : "%.0f%%", 100 * share);
+    }
+
+    static String formatDuration(double seconds) {
+        return String.format(Locale.ROOT, seconds < 0.01 ? "%.1f ms" : "%.0f ms", 1_000 * seconds);
+    }
+}

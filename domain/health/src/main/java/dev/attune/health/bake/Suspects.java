@@ -1,0 +1,44 @@
+package dev.attune.health.bake;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The changes that may have caused some harm, each list oldest first.
+ *
+ * @param tuningSteps those after which the harm began within 30 seconds. A policy may take a step every minute, so an earlier one says little
+ * @param onlyStepsArePrompt whether the harm began that soon after a step, and after no write
+ */
+record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsArePrompt) {
+    private static final int PROMPT_STEPS = 3;
+
+    /**
+     * @param clearsEarlier whether a write after which the harm began within 30 seconds clears those that had run for two minutes by then
+     * @param isWidespread whether several instances are harmed, which a write on one canary does not explain
+     */
+    static Suspects select(Map<Long, Change> changes, long onset, boolean clearsEarlier, boolean isWidespread) {
+        Map<Long, Change> before = new LinkedHashMap<>(changes);
+        before.values().removeIf(each -> each.step() > onset || onset >= each.endStep());
+        List<Long> tuningSteps = before.entrySet().stream()
+                .filter(each -> each.getValue().kind() == Change.Kind.TUNING_STEP
+                        && onset - each.getValue().step() <= PROMPT_STEPS)
+                .map(Map.Entry::getKey)
+                .toList();
+
+        before.values().removeIf(each -> !each.isWrite());
+        if (clearsEarlier && hasPrompt(before, onset)) {
+            long latest = before.values().stream().mapToLong(Change::step).max().orElseThrow();
+            before.values().removeIf(each -> !each.isOpen() && each.step() <= latest - HarmRule.LASTING_STEPS);
+        }
+        boolean hasOtherCause = !tuningSteps.isEmpty()
+                || before.values().stream().anyMatch(each -> each.kind() != Change.Kind.ON_CANARY);
+        if (isWidespread && hasOtherCause) before.values().removeIf(each -> each.kind() == Change.Kind.ON_CANARY);
+        return new Suspects(
+                List.copyOf(before.keySet()), tuningSteps, !tuningSteps.isEmpty() && !hasPrompt(before, onset));
+    }
+
+    private static boolean hasPrompt(Map<Long, Change> writes, long onset) {
+        return writes.values().stream().anyMatch(each -> onset - each.step() <= PROMPT_STEPS);
+    }
+}

@@ -1,0 +1,286 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.routes.Responses;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The requests and error lines of one application, summed over its instances as they arrive. It always has the ten minutes before the present,
+ * and it retains single steps while a {@link Bake} reads them. Unlike the series of instances, it outlasts a deployment. Not thread-safe.
+ */
+public final class TrafficLog {
+    /** The longest window of the rule. */
+    static final int RECORDED_STEPS_MAX = 36;
+
+    static final int MINUTE_STEPS = 6;
+    static final int HOUR_STEPS = 360;
+
+    // A write is noticed a little late, and its reference must end before it.
+    private static final int SINGLE_STEPS = 9;
+    private static final int LATEST_STEPS = 3;
+    private static final int BLOCK_STEPS = 12;
+    private static final int BLOCKS = 5;
+    private static final int OUTAGE_FAILURES_MIN = 5;
+    private static final double OUTAGE_RISE = 0.5;
+    private static final int AFTERMATH_STEPS = 2;
+    private static final int POINTS = 100;
+    private static final int GAP_STEPS_MAX = 9;
+    private static final int GAPS_AVERAGED = 200;
+    private static final int NEW_TEMPLATES_MAX = 20;
+    private static final int OPEN_ROW_BYTES = 220;
+    private static final int POINT_BYTES = 44;
+    private static final int NAME_BYTES = 48;
+
+    final ErrorHistory errors = new ErrorHistory();
+
+    // The finished steps, the newest last.
+    private final List<Period> steps = new ArrayList<>();
+    // The time before the last SINGLE_STEPS, the newest last.
+    private final List<Block> blocks = new ArrayList<>();
+    private final Deque<Point> points = new ArrayDeque<>();
+    private final Map<String, Long> lastReports = new TreeMap<>();
+    private final NavigableSet<Long> outageSteps = new TreeSet<>();
+
+    private final SortedMap<String, Responses> routes = new TreeMap<>();
+    private final SortedMap<String, Responses> instances = new TreeMap<>();
+    private final SortedMap<String, Integer> newErrors = new TreeMap<>();
+    private Responses total = Responses.NONE;
+    private int errorLines;
+    private boolean incomplete;
+
+    private long step;
+    private long firstStep = Long.MAX_VALUE;
+    private long lastRequestStep;
+    private long lastEmptyMinuteStep;
+    private long recordedUntilStep;
+    private long ignoredUntilStep;
+    private double gapSteps;
+    private double gaps;
+    private boolean recordsRoutes = true;
+    private long closedBytes;
+
+    private record Block(long lastStep, Period period) {}
+
+    /**
+     * The totals of one step, for a chart.
+     *
+     * @param other the redirected, rejected and abandoned requests
+     * @param meanSeconds NaN without a successful request
+     */
+    public record Point(long step, float succeeded, float failed, float other, float meanSeconds, int errorLines) {}
+
+    /** Starts an empty log at a step. */
+    public TrafficLog(long step) {
+        this.step = step;
+    }
+
+    /** Notes that an instance has reported metrics or log lines. */
+    public void noteReport(String instance) {
+        if (firstStep > step) {
+            firstStep = step;
+            lastRequestStep = step;
+            lastEmptyMinuteStep = step;
+        }
+        if (instances.size() < Period.INSTANCES_MAX) instances.putIfAbsent(instance, Responses.NONE);
+    }
+
+    /** Adds responses to the present step. An instance that had no requests reports none. */
+    public void add(String instance, String route, Responses responses) {
+        noteReport(instance);
+        total = total.plus(responses);
+        if (instances.computeIfPresent(instance, (same, before) -> before.plus(responses)) != null)
+            measureGap(instance);
+        boolean isEmpty = responses.all() == 0 && responses.seconds() == 0;
+        if (recordsRoutes && !isEmpty && (routes.size() < Period.ROUTES_MAX || routes.containsKey(route)))
+            routes.merge(route, responses, Responses::plus);
+    }
+
+    private void measureGap(String instance) {
+        Long last = lastReports.put(instance, step);
+        if (last == null || last == step) return;
+        double kept = 1 - 1.0 / GAPS_AVERAGED;
+        gapSteps = kept * gapSteps + (double) (step - last);
+        gaps = kept * gaps + 1;
+    }
+
+    /** Adds a log line of the level ERROR to the present step. */
+    public void addError(String template) {
+        errorLines++;
+        boolean isRecent = errors.add(template, step) > step - HOUR_STEPS;
+        if (isRecent && (newErrors.size() < NEW_TEMPLATES_MAX || newErrors.containsKey(template)))
+            newErrors.merge(template, 1, Integer::sum);
+    }
+
+    /** Notes that a limit has cost some requests of the present step. */
+    public void noteLoss() {
+        incomplete = true;
+    }
+
+    /** Sets whether there is memory for single routes. */
+    public void recordRoutes(boolean hasRoom) {
+        recordsRoutes = hasRoom;
+    }
+
+    /** Frees the memory of single routes. */
+    public void dropRoutes() {
+        routes.clear();
+        steps.replaceAll(Period::withoutRoutes);
+        blocks.replaceAll(each -> new Block(each.lastStep, each.period.withoutRoutes()));
+        measure();
+    }
+
+    /** Finishes the steps before this one. */
+    public void advanceTo(long present) {
+        if (present <= step) return;
+        if (firstStep <= step) for (int i = 0; step < present && i < POINTS; i++) finishStep();
+        step = present;
+        lastReports.values().removeIf(each -> each < step - GAP_STEPS_MAX);
+        measure();
+    }
+
+    private void finishStep() {
+        steps.add(new Period(
+                1,
+                total,
+                pack(routes),
+                pack(instances),
+                newErrors.isEmpty() ? Map.of() : new TreeMap<>(newErrors),
+                incomplete));
+        points.addLast(new Point(
+                step,
+                (float) total.succeeded(),
+                (float) total.failed(),
+                (float) (total.all() - total.succeeded() - total.failed()),
+                (float) total.meanSeconds(),
+                errorLines));
+        if (points.size() > POINTS) points.removeFirst();
+        if (isOutage(total)) outageSteps.add(step);
+        outageSteps.headSet(step - SINGLE_STEPS - AFTERMATH_STEPS).clear();
+        if (total.all() > 0) lastRequestStep = step;
+        else if (step - lastRequestStep >= MINUTE_STEPS - 1 + countStepsPerReport()) lastEmptyMinuteStep = step;
+
+        if (steps.size() > SINGLE_STEPS) addToBlock(step - SINGLE_STEPS, steps.get(steps.size() - 1 - SINGLE_STEPS));
+        int retained = step < recordedUntilStep ? RECORDED_STEPS_MAX : SINGLE_STEPS;
+        steps.subList(0, Math.max(0, steps.size() - retained)).clear();
+
+        routes.clear();
+        instances.clear();
+        newErrors.clear();
+        total = Responses.NONE;
+        errorLines = 0;
+        incomplete = false;
+        step++;
+    }
+
+    private static ResponseTable pack(SortedMap<String, Responses> rows) {
+        return rows.isEmpty() ? ResponseTable.EMPTY : new ResponseTable(rows);
+    }
+
+    private void addToBlock(long number, Period period) {
+        if (!isUsual(number)) return;
+        boolean isFull =
+                blocks.isEmpty() || blocks.get(blocks.size() - 1).period.steps() == BLOCK_STEPS;
+        Period before = isFull ? Period.NONE : blocks.remove(blocks.size() - 1).period;
+        blocks.add(new Block(number, Period.sum(List.of(before, period))));
+        if (blocks.size() > BLOCKS) blocks.remove(0);
+    }
+
+    private boolean isUsual(long number) {
+        Long outage = outageSteps.floor(number);
+        // Requests that have waited for the end of an outage succeed just after it, with its duration.
+        return number > ignoredUntilStep && (outage == null || number - outage > AFTERMATH_STEPS);
+    }
+
+    /** An outage in the reference would hide the next harm. A write during one is compared with its latest steps instead. */
+    private boolean isOutage(Responses now) {
+        if (now.failed() < OUTAGE_FAILURES_MIN || blocks.isEmpty()) return false;
+        Responses usual = Period.total(blocks.stream().map(Block::period).toList(), Period::total);
+        return now.failed() / now.all() >= usual.failed() / usual.all() + OUTAGE_RISE;
+    }
+
+    private int countStepsPerReport() {
+        return gaps == 0 ? 1 : (int) Math.min(MINUTE_STEPS, Math.round(gapSteps / gaps));
+    }
+
+    /** Returns the step that has not finished yet. */
+    public long step() {
+        return step;
+    }
+
+    /** Returns whether an instance has reported in the last 90 seconds. */
+    public boolean isReporting() {
+        return !instances.isEmpty() || steps.stream().anyMatch(Period::isHeard);
+    }
+
+    /** Returns the newest finished steps that have a number from this one on, oldest first, and goes on retaining them. */
+    List<Period> readSince(long first) {
+        recordedUntilStep = step + SINGLE_STEPS;
+        return select(first, step);
+    }
+
+    /** Returns the finished steps of the last 90 seconds, oldest first. */
+    List<Period> readRecent() {
+        return select(step - SINGLE_STEPS, step);
+    }
+
+    private List<Period> select(long first, long end) {
+        long oldest = step - steps.size();
+        long from = Math.max(first, oldest);
+        long to = Math.min(end, step);
+        return from >= to ? List.of() : List.copyOf(steps.subList((int) (from - oldest), (int) (to - oldest)));
+    }
+
+    /** Returns how the application did before a recent step. */
+    Reference readReference(long end) {
+        List<Period> parts = new ArrayList<>(blocks.stream().map(Block::period).toList());
+        for (long each = step - SINGLE_STEPS; each < end; each++)
+            if (isUsual(each)) parts.addAll(select(each, each + 1));
+        int stepsPerReport = countStepsPerReport();
+        return new Reference(
+                end,
+                Period.sum(parts),
+                Period.sum(select(end - Math.max(LATEST_STEPS, stepsPerReport), end)),
+                stepsPerReport,
+                firstStep <= end - HOUR_STEPS,
+                firstStep <= end - HOUR_STEPS && lastEmptyMinuteStep <= end - HOUR_STEPS);
+    }
+
+    /** Keeps the time from a step until now out of later references, because the application was harmed in it. */
+    void ignoreSince(long first) {
+        blocks.removeIf(each -> each.lastStep >= first);
+        ignoredUntilStep = step - 1;
+    }
+
+    /** Returns the totals of the last 16 minutes, oldest first. */
+    public List<Point> listPoints() {
+        return List.copyOf(points);
+    }
+
+    private void measure() {
+        Set<String> names = Collections.newSetFromMap(new IdentityHashMap<>());
+        closedBytes = (long) POINT_BYTES * points.size();
+        for (Period each : Stream.concat(steps.stream(), blocks.stream().map(Block::period))
+                .toList()) {
+            closedBytes += each.bytes();
+            names.addAll(each.routes().names());
+            names.addAll(each.instances().names());
+        }
+        for (String each : names) closedBytes += NAME_BYTES + each.length();
+    }
+
+    /** Estimates the memory of this log. */
+    public long bytes() {
+        return closedBytes + errors.bytes() + (long) OPEN_ROW_BYTES * (routes.size() + lastReports.size());
+    }
+}

@@ -1,0 +1,293 @@
+package dev.attune.health.guards;
+
+import dev.attune.health.routes.TrafficHistory;
+import dev.attune.health.verdict.BeforeAfter;
+import dev.attune.health.verdict.GuardEvidence;
+import dev.attune.health.verdict.GuardVerdict;
+import dev.attune.health.verdict.StageEvaluator;
+import dev.attune.health.verdict.StageEvidence;
+import dev.attune.health.verdict.StageVerdict;
+import dev.attune.health.verdict.Verdict;
+import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.ComparisonSide;
+import dev.attune.signals.series.ConnectedInstances;
+import dev.attune.signals.series.Disturbances;
+import dev.attune.signals.series.Quality;
+import dev.attune.signals.series.Selector;
+import dev.attune.signals.series.SentMetrics;
+import dev.attune.signals.series.SignalQuery;
+import dev.attune.signals.series.SignalStore;
+import dev.attune.signals.series.Steps;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+
+/**
+ * Evaluates all guards of a rollout stage for one application. The canaries are compared with the baseline group, or with their own
+ * history if every instance has the release. A view of the store. Not thread-safe.
+ *
+ * @param fleet the side of each instance
+ * @param change when the canaries got the release
+ * @param disturbances when other rollouts ran
+ */
+public record StageAnalysis(
+        SignalStore store,
+        ConnectedInstances fleet,
+        StageReadings.Change change,
+        Disturbances disturbances,
+        long nowMillis) {
+    private static final int POINT_STEPS_MAX = 6;
+    private static final Pattern DURATION = Pattern.compile("(\\d+(?:\\.\\d+)?)(s|m|h)\\b");
+
+    /** Returns the distance between two points of a guard: its longest window, so that points overlap little. */
+    public static long pointMillis(GuardSpec guard, Steps steps) {
+        if (!(guard instanceof GuardSpec.Level level)) return steps.millis();
+        long window = longestWindowMillis(level.expression().text());
+        return Math.max(steps.millis(), Math.min(steps.times(POINT_STEPS_MAX), window));
+    }
+
+    /** Returns how far the first value of a guard after a change reaches back to before the change. */
+    static long lookBackMillis(GuardSpec guard, Steps steps) {
+        if (guard instanceof GuardSpec.PromQl promQl)
+            return longestWindowMillis(promQl.query().text());
+        if (!(guard instanceof GuardSpec.Level level)) return 0;
+        return Math.max(0, level.expression().longestWindowMillis() - pointMillis(guard, steps));
+    }
+
+    private static long longestWindowMillis(String expression) {
+        long longest = 0;
+        Matcher durations = DURATION.matcher(expression);
+        while (durations.find()) {
+            double seconds = Double.parseDouble(durations.group(1))
+                    * (durations.group(2).equals("m") ? 60 : durations.group(2).equals("h") ? 3_600 : 1);
+            longest = Math.max(longest, (long) (seconds * 1_000));
+        }
+        return longest;
+    }
+
+    /**
+     * Returns the verdict on the stage.
+     *
+     * @param stage what is known of the stage apart from metrics
+     * @param earlier the evidence that earlier stages left for counting guards, by name
+     */
+    public StageVerdict evaluate(
+            StageEvaluator evaluator, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
+        SentMetrics sent = store.metricNames(nowMillis);
+        Optional<HttpMetrics> metrics = findHttpMetrics(guards, sent);
+        return evaluate(
+                evaluator, guards, stage, earlier, new Inputs(sent, metrics, metrics.flatMap(requests()::findRepair)));
+    }
+
+    /** Like {@link #evaluate}, but the HTTP guards also compare each route, and the fleet with its state before the rollout. */
+    public StageReview review(
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            TrafficHistory beforeRollout) {
+        SentMetrics sent = store.metricNames(nowMillis);
+        HttpMetrics found = findHttpMetrics(guards, sent).orElse(null);
+        if (found == null
+                || guards.stream()
+                        .anyMatch(each -> each instanceof GuardSpec.Http
+                                && evaluateDropped(each, sent).isPresent()))
+            return StageReview.of(evaluate(evaluator, guards, stage, earlier));
+        TrafficReader reader = new TrafficReader(query(), found);
+        boolean knowsRoutes = reader.knowsRoutes(requests());
+        HttpMetrics metrics =
+                found.with(reader.hasRoutes() && knowsRoutes ? HttpMetrics.Review.ROUTES : HttpMetrics.Review.TOTALS);
+        Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics));
+        StageReview review = StageReview.of(evaluate(evaluator, guards, stage, earlier, inputs));
+        StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent());
+        for (GuardSpec guard : guards)
+            if (guard instanceof GuardSpec.Http http)
+                review = reviewer.review(
+                        review,
+                        http,
+                        guard.guard().critical() && stage.changedBeside().isEmpty());
+        return knowsRoutes ? review : mentionRoutes(review);
+    }
+
+    private StageReview mentionRoutes(StageReview review) {
+        StageVerdict stage = review.stage();
+        String reason = stage.reason() + "; routes were not compared: " + query().describeRouteLoss();
+        return new StageReview(
+                new StageVerdict(stage.verdict(), reason, stage.tiles()), review.concern(), review.charts());
+    }
+
+    private Optional<GuardVerdict> evaluateDropped(GuardSpec guard, SentMetrics sent) {
+        List<String> compared = new ArrayList<>(fleet.on(ComparisonSide.CANARY));
+        compared.addAll(fleet.on(ComparisonSide.BASELINE));
+        return GuardMetrics.evaluateDropped(guard, query(), sent, compared, change.beforeMillis(store.steps()));
+    }
+
+    /** Returns the HTTP traffic of all instances before the change. */
+    public TrafficHistory readFleetHistory() {
+        List<String> instances = List.copyOf(fleet.cohorts().keySet());
+        return HttpMetrics.find(store.metricNames(nowMillis))
+                .map(metrics -> new TrafficReader(query(), metrics))
+                .map(reader -> TrafficHistory.of(
+                        reader.read(instances, requests().endsOfHistory()), reader.countStepsPerReport(instances)))
+                .orElse(TrafficHistory.UNKNOWN);
+    }
+
+    private record Inputs(SentMetrics sent, Optional<HttpMetrics> http, Optional<RepairDetector.Repair> repair) {}
+
+    private static Optional<HttpMetrics> findHttpMetrics(List<GuardSpec> guards, SentMetrics sent) {
+        return guards.stream().anyMatch(GuardSpec.Http.class::isInstance) ? HttpMetrics.find(sent) : Optional.empty();
+    }
+
+    HttpGuardEvaluator requests() {
+        return new HttpGuardEvaluator(
+                query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change, disturbances);
+    }
+
+    private StageVerdict evaluate(
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            Inputs inputs) {
+        Map<GuardSpec, GuardVerdict> dropped = new LinkedHashMap<>();
+        for (GuardSpec guard : guards) evaluateDropped(guard, inputs.sent).ifPresent(each -> dropped.put(guard, each));
+        StageVerdict verdict = evaluateComplete(
+                evaluator,
+                guards.stream().filter(each -> !dropped.containsKey(each)).toList(),
+                stage,
+                earlier,
+                inputs);
+        // No other reason to wait is as lasting.
+        if (verdict.verdict() == Verdict.INCONCLUSIVE
+                && dropped.keySet().stream().anyMatch(StageAnalysis::isCritical))
+            verdict = new StageVerdict(Verdict.OK, "", verdict.tiles());
+        for (Map.Entry<GuardSpec, GuardVerdict> each : dropped.entrySet())
+            verdict = verdict.with(each.getValue(), isCritical(each.getKey()));
+        return verdict;
+    }
+
+    private static boolean isCritical(GuardSpec guard) {
+        return guard.guard().critical();
+    }
+
+    private StageVerdict evaluateComplete(
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            Inputs inputs) {
+        SentMetrics sent = inputs.sent;
+        Optional<RepairDetector.Repair> repair = inputs.repair;
+        List<GuardSpec> excused = guards.stream()
+                .filter(each -> repair.isPresent() && repair.get().excuses(each))
+                .filter(each ->
+                        requests().checkLimit(each, inputs.http.orElseThrow()).isEmpty())
+                .toList();
+        List<GuardSpec> measured = guards.stream()
+                .filter(each -> !excused.contains(each))
+                .filter(each -> GuardMetrics.evaluateUnsent(each, sent).isEmpty())
+                .map(each -> HttpMetrics.resolve(each, sent))
+                .toList();
+        StageVerdict verdict = evaluateMeasured(evaluator, measured, stage, earlier);
+        for (GuardSpec guard : excused)
+            verdict = verdict.with(repair.orElseThrow().pass(guard.guard()), false);
+        for (GuardSpec guard : measured) {
+            if (!(guard instanceof GuardSpec.Http http)) continue;
+            GuardVerdict result = requests().evaluate(http, inputs.http.orElseThrow());
+            boolean isPastLimit = guard.limitsLatency() && result.verdict() == Verdict.FAST_FAIL;
+            verdict = verdict.with(
+                    result,
+                    isPastLimit
+                            || (guard.guard().critical()
+                                    && stage.changedBeside().isEmpty()));
+        }
+        for (GuardSpec guard : guards) {
+            Optional<GuardVerdict> unsent = GuardMetrics.evaluateUnsent(guard, sent);
+            if (unsent.isPresent())
+                verdict = verdict.with(unsent.get(), guard.guard().critical());
+        }
+        return verdict;
+    }
+
+    private StageVerdict evaluateMeasured(
+            StageEvaluator evaluator, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
+        boolean hasBaseline = !fleet.on(ComparisonSide.BASELINE).isEmpty();
+        List<GuardEvidence> compared = new ArrayList<>();
+        List<GuardSpec.Level> uncompared = new ArrayList<>();
+        String stalled = "";
+        for (GuardSpec guard : guards) {
+            if (guard instanceof GuardSpec.Level level && !hasBaseline) {
+                uncompared.add(level);
+                continue;
+            }
+            Optional<GuardEvidence> evidence = new StageReadings(
+                            store,
+                            fleet,
+                            facts(),
+                            change.seenBy(guard, store.steps()),
+                            pointMillis(guard, store.steps()),
+                            disturbances)
+                    .read(guard, earlier.getOrDefault(guard.guard().name(), 0.0), nowMillis);
+            if (evidence.isEmpty()) continue;
+            compared.add(evidence.get());
+            if (guard.guard().critical() && hasStalled(guard, evidence.get()))
+                stalled = guard.guard().name();
+        }
+        StageVerdict verdict = evaluator.evaluate(new StageEvidence(
+                compared, stage.canaries(), stage.newErrors(), stage.elapsedMillis(), stage.changedBeside()));
+        for (GuardSpec.Level level : uncompared) verdict = addResult(verdict, level, compareWithHistory(level));
+        ExternalGuardEvaluator external = new ExternalGuardEvaluator(
+                query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change);
+        for (GuardSpec guard : guards)
+            if (guard instanceof GuardSpec.External each) verdict = addResult(verdict, guard, external.evaluate(each));
+        // A deployment also takes instances out of service.
+        if (stalled.isEmpty() || !stage.changedBeside().isEmpty()) return verdict;
+        return query().mayLackReports(StallDetector.SILENT_MILLIS)
+                ? verdict.atLeast(Verdict.INCONCLUSIVE, StallDetector.REPORTS_REFUSED)
+                : verdict.atLeast(Verdict.FAST_FAIL, stalled + ": the canaries stopped responding");
+    }
+
+    private static StageVerdict addResult(StageVerdict verdict, GuardSpec guard, GuardVerdict result) {
+        return verdict.with(result, guard.enforces(result));
+    }
+
+    private boolean hasStalled(GuardSpec guard, GuardEvidence evidence) {
+        StallDetector detector = new StallDetector(query(), fleet, change.seenBy(guard, store.steps()));
+        if (evidence instanceof GuardEvidence.Levels levels)
+            return detector.hasStalled(levels, pointMillis(guard, store.steps()));
+        Selector total = guard instanceof GuardSpec.Events events ? events.exposure() : null;
+        return total != null && detector.hasStalled(total);
+    }
+
+    private GuardVerdict compareWithHistory(GuardSpec.Level level) {
+        Steps steps = store.steps();
+        long begin = change.seenBy(level, steps).afterMillis(steps);
+        long point = steps.times(POINT_STEPS_MAX);
+        long[] after = LongStream.rangeClosed(1, (steps.windowEndMillis(nowMillis) - begin) / point)
+                .map(each -> begin + each * point)
+                .toArray();
+        long[] before = StageReadings.endsBefore(change.beforeMillis(steps), point, disturbances);
+        return BeforeAfter.evaluate(level.guard(), evaluate(level, before), evaluate(level, after));
+    }
+
+    private double[] evaluate(GuardSpec.Level level, long[] ends) {
+        return LongStream.of(ends)
+                .mapToDouble(end -> level.expression()
+                        .evaluate(query().at(store.steps().evaluationMillis(end)), facts())
+                        .value())
+                .toArray();
+    }
+
+    SignalQuery query() {
+        return new SignalQuery(store, fleet, new Quality(Quality.DEFAULT.coverageMin(), 1), nowMillis);
+    }
+
+    Facts facts() {
+        return Facts.changedAt(change.settledMillis());
+    }
+}

@@ -1,0 +1,42 @@
+package dev.attune.health.guards;
+
+import dev.attune.health.guards.GuardSampler.GroupValues;
+import dev.attune.health.verdict.StageVerdict;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The verdict on a stage after the comparison of its routes and its fleet.
+ *
+ * @param charts what decided, by the name of each guard that this comparison has overruled
+ */
+public record StageReview(StageVerdict stage, Concern concern, Map<String, Chart> charts) {
+    /** Whether a stage that neither passes nor fails needs a person, in ascending order of severity. */
+    public enum Concern {
+        NONE,
+        /** There is harm, but the release may not be its cause. The stage waits for a recovery. */
+        HELD,
+        /** Requests vanish only on the canaries. They may hang, or go elsewhere, so the stage waits too. */
+        VANISHING,
+        /** The release has an effect that may be intended. The rollout pauses. */
+        DOUBTFUL
+    }
+
+    /**
+     * The mean duration of a route in seconds, or else its successes per second and instance.
+     *
+     * @param limit where the margin ends; NaN if it is no fixed value
+     */
+    public record Chart(String route, boolean isDuration, double limit, List<GroupValues> points) {}
+
+    public StageReview {
+        charts = Collections.unmodifiableMap(new TreeMap<>(charts));
+    }
+
+    /** Returns a verdict to which the comparison adds nothing. */
+    public static StageReview of(StageVerdict stage) {
+        return new StageReview(stage, Concern.NONE, Map.of());
+    }
+}

@@ -1,0 +1,5 @@
+/** Compares the HTTP responses of groups of instances, route by route. */
+@NullMarked
+package dev.attune.health.routes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,237 @@
+package dev.attune.health.scenarios;
+
+import dev.attune.health.bake.CanaryRule;
+import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.canary.CanaryJudge;
+import dev.attune.health.guards.GuardMetrics;
+import dev.attune.health.guards.GuardSpec;
+import dev.attune.health.guards.StageAnalysis;
+import dev.attune.health.guards.StageReadings;
+import dev.attune.health.guards.StageReview;
+import dev.attune.health.guards.TrafficRecorder;
+import dev.attune.health.routes.TrafficHistory;
+import dev.attune.health.scenarios.ShopSecond.Flow;
+import dev.attune.health.verdict.NewErrors;
+import dev.attune.health.verdict.StageEvaluator;
+import dev.attune.health.verdict.StageEvidence;
+import dev.attune.health.verdict.Verdict;
+import dev.attune.signals.series.ComparisonSide;
+import dev.attune.signals.series.ConnectedInstances;
+import dev.attune.signals.series.Disturbances;
+import dev.attune.signals.series.Eviction;
+import dev.attune.signals.series.Sample;
+import dev.attune.signals.series.SeriesId;
+import dev.attune.signals.series.SignalLimits;
+import dev.attune.signals.series.SignalStore;
+import dev.attune.signals.series.Steps;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A guarded stage of a service with several routes, in virtual time. Instance 0 is the canary. Times are seconds from the release. */
+final class SimulatedShop {
+    private static final long RELEASE_MILLIS = 1_700_000_400_000L;
+    private static final int STEP = 10;
+    private static final int HISTORY = 600;
+
+    private final SignalStore store = new SignalStore("shop", SignalLimits.DEFAULT);
+    private final TreeMap<String, ComparisonSide> sides = new TreeMap<>();
+    private final Map<Source, List<SeriesId>> series = new LinkedHashMap<>();
+    private final List<Flow> usual = new ArrayList<>();
+    private final RouteScenario scenario;
+    private final SplittableRandom random;
+    private final Size size;
+    private final double severity;
+    private final int[] phases;
+    private List<GuardSpec> guards = List.copyOf(GuardSpec.Http.defaults());
+    private String deployment = "";
+    private int now = -HISTORY;
+    private boolean hasCanary = true;
+    private final Set<String> knownErrors = new TreeSet<>();
+    private NewErrors newErrors = new NewErrors(List.of());
+
+    /** @param rate the requests per second and instance */
+    record Size(int instances, double rate, int rareRoutes) {}
+
+    private record Source(int instance, String route, int status) {}
+
+    SimulatedShop(RouteScenario scenario, Size size, SplittableRandom random) {
+        this.scenario = scenario;
+        this.size = size;
+        this.random = random;
+        severity = random.nextDouble();
+        phases = random.ints(size.instances, 0, STEP).toArray();
+        for (int i = 0; i < size.instances; i++)
+            sides.put("i" + i, i == 0 ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
+        usual.add(new Flow("GET /orders", 200, size.rareRoutes == 0 ? 0.67 : 0.47, 0.04));
+        usual.add(new Flow("GET /items/{id}", 200, 0.3, 0.08));
+        usual.add(new Flow("POST /orders", 200, random.nextDouble(0.01, 0.05), 0.15));
+        for (int i = 1; i <= size.rareRoutes; i++)
+            usual.add(new Flow("GET /page" + i, 200, 0.05 / i, random.nextDouble(0.005, 0.3)));
+        store.want(GuardMetrics.listHttpSelectors(), List.of());
+        store.nameRequests(null, GuardMetrics.listRequestShapes(null));
+    }
+
+    SimulatedShop withGuards(List<GuardSpec> others) {
+        guards = others;
+        return this;
+    }
+
+    /** Begins the stage with only the totals, as on a leader whose memory is full. */
+    void dropEarlierRoutes() {
+        while (now < 0) advance();
+        store.shrinkTo(0, Eviction.LAST_ROUTES, RELEASE_MILLIS);
+        store.compare(sides);
+    }
+
+    /** Gives the release to all instances at once, after some seconds of history, and returns the log of its bake time. */
+    TrafficLog writeWithoutCanary(int historySeconds) {
+        hasCanary = false;
+        now = -historySeconds;
+        TrafficLog log = new TrafficLog(step());
+        store.passRequestsTo(new TrafficRecorder(log));
+        while (now < 0) advance(log);
+        return log;
+    }
+
+    void advance(TrafficLog log) {
+        advance();
+        log.advanceTo(step());
+    }
+
+    private long step() {
+        return Steps.DEFAULT.at(RELEASE_MILLIS + now * 1_000L);
+    }
+
+    int seconds() {
+        return now;
+    }
+
+    /** Continues the stage until it passes, fails or pauses, or until a time. */
+    StageReview runUntil(int seconds, boolean byRoute) {
+        while (now < 0) advance();
+        TrafficHistory before = analyze().readFleetHistory();
+        while (true) {
+            advance();
+            StageEvidence stage =
+                    new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
+            StageReview review = byRoute
+                    ? analyze().review(StageEvaluator.DEFAULT, guards, stage, Map.of(), before)
+                    : StageReview.of(analyze().evaluate(StageEvaluator.DEFAULT, guards, stage, Map.of()));
+            if (review.stage().verdict() != Verdict.INCONCLUSIVE
+                    || review.concern() == StageReview.Concern.DOUBTFUL
+                    || now >= seconds) return review;
+        }
+    }
+
+    /** Runs the stage of a protected write until it is decided. */
+    CanaryJudge.Decision runProtected() {
+        return runProtected(0);
+    }
+
+    /** @param delaySeconds how late the leader notices the stage */
+    CanaryJudge.Decision runProtected(int delaySeconds) {
+        TrafficLog log = new TrafficLog(step());
+        store.passRequestsTo(new TrafficRecorder(log));
+        while (now < 0) advance(log);
+        TrafficHistory before = analyze().readFleetHistory();
+        guards = CanaryJudge.GUARDS;
+        newErrors = new NewErrors(List.copyOf(knownErrors));
+        long changedStep = step();
+        while (now < delaySeconds) advance(log);
+        CanaryJudge judge = new CanaryJudge(log, changedStep);
+        var evaluator = new StageEvaluator(
+                StageEvaluator.DEFAULT.alpha(),
+                Steps.DEFAULT.times(CanaryRule.STAGE_STEPS),
+                StageEvaluator.DEFAULT.pointsMin());
+        while (true) {
+            StageEvidence stage = new StageEvidence(
+                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors.evidence(), now * 1_000L, deployment);
+            CanaryJudge.Decision decision = judge.decide(
+                    analyze().review(evaluator, guards, stage, Map.of(), before),
+                    log,
+                    new CanaryJudge.Stage(Set.of("i0"), changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS));
+            if (decision.result() != CanaryJudge.Result.WAITING) return decision;
+            advance(log);
+        }
+    }
+
+    SimulatedShop afterDeployment() {
+        deployment = "version 2";
+        return this;
+    }
+
+    private StageAnalysis analyze() {
+        return new StageAnalysis(
+                store,
+                new ConnectedInstances(sides),
+                new StageReadings.Change(RELEASE_MILLIS, RELEASE_MILLIS),
+                Disturbances.NONE,
+                RELEASE_MILLIS + now * 1_000L);
+    }
+
+    private void advance() {
+        for (int i = 0; i < size.instances; i++) report(i, now + phases[i]);
+        now += STEP;
+    }
+
+    private void report(int instance, int at) {
+        Map<Source, double[]> totals = new LinkedHashMap<>();
+        series.keySet().stream()
+                .filter(each -> each.instance == instance)
+                .forEach(each -> totals.put(each, new double[2]));
+        for (int time = at - STEP; time < at; time++) {
+            ShopSecond second =
+                    new ShopSecond(instance, time, time >= 0 && (instance == 0 || !hasCanary), severity, usual);
+            scenario.effect().accept(second);
+            for (String each : second.errors) logError(each, instance, time);
+            for (Flow flow : second.flows) {
+                // Arrivals are a Poisson process, and half of a duration is exponentially distributed.
+                for (double due = random.nextExponential();
+                        due < flow.load() * size.rate;
+                        due += random.nextExponential()) {
+                    double[] total = totals.computeIfAbsent(
+                            new Source(instance, flow.route(), flow.status()), none -> new double[2]);
+                    total[0]++;
+                    if (flow.status() >= 500) logError("exception in " + flow.route(), instance, time);
+                    total[1] += flow.seconds() * (1 + random.nextExponential()) / 2;
+                }
+            }
+        }
+        long millis = RELEASE_MILLIS + at * 1_000L;
+        double noise = StrictMath.exp(0.05 * random.nextGaussian());
+        totals.forEach((source, total) -> {
+            List<SeriesId> ids =
+                    series.computeIfAbsent(source, none -> List.of(name(source, "count"), name(source, "sum")));
+            store.offer("shop", new Sample.Increase(ids.get(0), millis, total[0]), millis);
+            store.offer("shop", new Sample.Increase(ids.get(1), millis, total[1] * noise), millis);
+        });
+    }
+
+    private void logError(String template, int instance, int time) {
+        if (now < 0) knownErrors.add(template);
+        String id = "i" + instance;
+        newErrors.add(template, id, sides.get(id), RELEASE_MILLIS + time * 1_000L);
+    }
+
+    private static SeriesId name(Source source, String suffix) {
+        String[] route = source.route.split(" ", 2);
+        String status =
+                switch (source.status) {
+                    case ShopSecond.ABANDONED -> "UNKNOWN";
+                    case ShopSecond.ABANDONED_IN_BOOT_2 -> "200";
+                    default -> String.valueOf(source.status);
+                };
+        String exception =
+                source.status == ShopSecond.ABANDONED_IN_BOOT_2 ? "CancelledServerWebExchangeException" : "none";
+        return SeriesId.of(
+                "http_server_requests_seconds_" + suffix,
+                "i" + source.instance,
+                Map.of("method", route[0], "uri", route[1], "status", status, "exception", exception));
+    }
+}

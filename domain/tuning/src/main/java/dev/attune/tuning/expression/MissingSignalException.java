@@ -1,8 +1,0 @@
-package dev.attune.tuning.expression;
-
-/** Thrown through CEL by a function that has no data. The evaluation then has a missing result. */
-final class MissingSignalException extends RuntimeException {
-    MissingSignalException(String why) {
-        super(why, null, false, false);
-    }
-}

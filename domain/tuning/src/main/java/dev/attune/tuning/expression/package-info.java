@@ -1,5 +1,0 @@
-/** Expressions over metrics. They are validated when a policy is saved, and have no side effects. */
-@NullMarked
-package dev.attune.tuning.expression;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Canary analysis: compares instances with and without a change, and returns a verdict. */
-@NullMarked
-package dev.attune.tuning.verdict;
-
-import org.jspecify.annotations.NullMarked;

@@ -65,6 +65,13 @@ public final class ForecastText {
                 .findFirst();
     }
 
+    /** Returns whether {@link #findKeyWarnings} can have warnings with this code. */
+    public static boolean isAboutOneKey(WarningCode code) {
+        return CODES_BY_PREFIX.containsValue(code)
+                || code == WarningCode.KEY_NOT_READ
+                || code == WarningCode.KEY_DEPRECATED;
+    }
+
     private static Optional<WarningCode> findCode(VoteResponse.Key key) {
         if (!key.warning() || key.detail().startsWith(KeyStatus.CONDITION_FIXED)) return findCodeInDetail(key.detail());
         return Optional.of(

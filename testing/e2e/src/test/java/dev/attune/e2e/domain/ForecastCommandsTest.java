@@ -53,6 +53,22 @@ class ForecastCommandsTest extends VotingFixture {
     }
 
     @Test
+    void warningsOfOneKeyOrPrefix_canBeAccepted() throws Exception {
+        put(file, "size=1\n");
+        connectReader();
+        String early = "size=1\nmail.host=h\nmail.to[0]=a\nretries=3\n";
+        String strict = " --fail-on-warning --accept-warning key-not-read:mail,key-not-read:retries";
+
+        ok(plan(early) + strict);
+        assertThat(exits(1, plan(early + "mailbox=1\n") + strict + " --markdown report.md"))
+                .contains("1 warning", "key-not-read:mailbox");
+        assertThat(exits(1, plan(early) + strict.replace("key-not-read:mail", "key-removed:mail")))
+                .contains("2 warnings");
+        assertThat(exits(2, plan(early) + strict + ",overridden:size")).contains("names no key");
+        assertThat(exits(2, plan(early) + strict + ",key-not-read:")).contains("CODE:KEY");
+    }
+
+    @Test
     void newPlaceholder_leavesOnlyItsKeyUnchecked() throws Exception {
         connectReader();
 

@@ -10,10 +10,13 @@ import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,19 +34,31 @@ public final class WarningOption {
 
     @Option(
             names = "--accept-warning",
-            paramLabel = "CODE",
+            paramLabel = "CODE[:KEY]",
             split = ",",
-            description = "Do not fail on warnings with this code, for example overridden. Repeatable.")
+            description =
+                    "Do not fail on warnings with this code, for example overridden, or on those of one key or prefix, as in key-not-read:mail. Repeatable.")
     List<String> accepted = new ArrayList<>();
 
     /** Refuses the options in a real run, which they would not stop. */
     public void requireDryRun(boolean dryRun) {
         if (fails && !dryRun) throw new IllegalArgumentException("--fail-on-warning needs --dry-run");
         if (!accepted.isEmpty() && !dryRun) throw new IllegalArgumentException("--accept-warning needs --dry-run");
+        accepted.forEach(AcceptedWarning::parse);
     }
 
-    public boolean accepts(CodedWarning warning) {
-        return accepted.contains(warning.code());
+    /** Returns a test for the accepted warnings of a command. The vote is null if there was none. */
+    public Predicate<CodedWarning> acceptedIn(@Nullable VoteResponse vote) {
+        List<AcceptedWarning> all =
+                accepted.stream().map(AcceptedWarning::parse).toList();
+        Map<CodedWarning, String> keys = findKeys(vote);
+        return warning -> all.stream().anyMatch(each -> each.covers(warning.code(), keys.getOrDefault(warning, "")));
+    }
+
+    private static Map<CodedWarning, String> findKeys(@Nullable VoteResponse vote) {
+        Map<CodedWarning, String> keys = new HashMap<>();
+        if (vote != null) ForecastText.findKeyWarnings(vote).forEach((row, warning) -> keys.put(warning, row.key()));
+        return keys;
     }
 
     /**
@@ -55,13 +70,13 @@ public final class WarningOption {
         List<CodedWarning> all = context.warnings().list();
         reportUnknownCodes(context, all);
         if (!fails) return;
-        List<CodedWarning> open = all.stream().filter(each -> !accepts(each)).toList();
+        List<CodedWarning> open = all.stream().filter(acceptedIn(vote).negate()).toList();
         if (vote != null) requireForecast(vote, open);
         if (open.isEmpty()) return;
         List<CodedWarning> counted = new ArrayList<>(open);
         if (!new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.EVERY_WARNING_COUNTS))
             counted.retainAll(vote == null ? Set.of() : listCountedAtEveryLevel(vote));
-        if (!counted.isEmpty()) throw fail(summarize(counted));
+        if (!counted.isEmpty()) throw fail(summarize(counted) + adviseKey(counted, vote));
         context.terminal().say("From compatibility level 6, this dry run fails: " + summarize(open));
     }
 
@@ -70,11 +85,11 @@ public final class WarningOption {
         boolean voted = vote.outcome().equals(VoteResponse.ACCEPTED);
         CodedWarning missing = WarningCode.NO_VOTE.with(
                 voted ? "no forecast: the node has an earlier version" : SafeText.of(vote.summary()));
-        if ((voted && vote.forecast() != null) || accepts(missing)) return;
+        if ((voted && vote.forecast() != null) || acceptedIn(vote).test(missing)) return;
         if (!vote.summary().startsWith(ABSTAINED)) throw fail(missing.message() + advise(List.of(missing)));
         // Accepting no-vote would also pass a dry run that reaches no instance.
         CodedWarning abstention = WarningCode.NOT_CHECKED.with(missing.message());
-        if (!accepts(abstention))
+        if (!acceptedIn(vote).test(abstention))
             throw fail(abstention.message()
                     + advise(Stream.concat(Stream.of(abstention), open.stream()).toList()));
     }
@@ -89,7 +104,8 @@ public final class WarningOption {
 
     /** An unknown code is not refused, because a newer node may send it. */
     private void reportUnknownCodes(CommandContext context, List<CodedWarning> seen) {
-        Set<String> unknown = new TreeSet<>(accepted);
+        Set<String> unknown = new TreeSet<>();
+        accepted.forEach(each -> unknown.add(AcceptedWarning.parse(each).code()));
         for (WarningCode each : WarningCode.values()) unknown.remove(each.word());
         seen.forEach(each -> unknown.remove(each.code()));
         unknown.forEach(code -> context.warnings()
@@ -103,6 +119,15 @@ public final class WarningOption {
     private static String advise(List<CodedWarning> warnings) {
         return ". If that is intended, add --accept-warning "
                 + warnings.stream().map(CodedWarning::code).distinct().collect(Collectors.joining(","));
+    }
+
+    private static String adviseKey(List<CodedWarning> warnings, @Nullable VoteResponse vote) {
+        Map<CodedWarning, String> keys = findKeys(vote);
+        return warnings.stream()
+                .filter(keys::containsKey)
+                .findFirst()
+                .map(each -> " (for one key or prefix: " + SafeText.line(each.code() + ":" + keys.get(each)) + ")")
+                .orElse("");
     }
 
     private static AttuneException fail(String cause) {

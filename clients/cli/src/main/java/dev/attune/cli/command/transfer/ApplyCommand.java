@@ -271,7 +271,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                             plan,
                             vote,
                             context.warnings().list(),
-                            warnings::accepts,
+                            warnings.acceptedIn(vote),
                             !noDiff));
         if (!context.json()) PlanText.describe(result, environment).forEach(context.terminal()::print);
         boolean delivered = release && plan.problems().isEmpty() && rollouts.awaitContinuing(context, source, plan);

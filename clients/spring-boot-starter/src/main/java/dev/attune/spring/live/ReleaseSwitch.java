@@ -16,6 +16,7 @@ import dev.attune.spring.source.AttuneConnection;
 import dev.attune.spring.source.DryRunScreen;
 import dev.attune.spring.source.KeyReadLog.KeyReader;
 import dev.attune.spring.source.PropertyDiff;
+import dev.attune.spring.source.RetainedValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -150,8 +151,9 @@ public final class ReleaseSwitch
         private final ConditionStep conditions;
         private final List<ReleaseStep> bindingSteps;
         private final ConfigSnapshot atStartup;
-        // The SDK's snapshot without the failed writes.
+        // The SDK's snapshot without the failed writes, and with the retained values.
         private ConfigSnapshot applied;
+        private RetainedValues retained;
         private FailedWrites failed = FailedWrites.NONE;
         private final Set<String> failedKeys = new HashSet<>();
         private final SkippedChecks skipped = new SkippedChecks();
@@ -166,6 +168,7 @@ public final class ReleaseSwitch
             this.atStartup = applied;
             this.application = application;
             this.applied = applied;
+            this.retained = new RetainedValues(connection, application, applied);
             this.predicted = new PredictedEffects(connection.config(application));
             connection.reads().observe(predicted::recordRead);
             connection.activate(application, applied);
@@ -175,6 +178,11 @@ public final class ReleaseSwitch
             PropertyDiff diff = new PropertyDiff(connection, environment, application, new ConfigChange(from, to));
             conditions.observe(diff);
             return diff;
+        }
+
+        private ConfigSnapshot addRetained(ConfigSnapshot target) {
+            ConfigChange change = new ConfigChange(applied, target);
+            return retained.after(change).addTo(change);
         }
 
         /** Tells the server which keys would not take effect. The result depends on the set of keys, not on their values. */
@@ -238,7 +246,7 @@ public final class ReleaseSwitch
         public Map<String, String> findUncheckableKeys(ConfigChange change) {
             synchronized (lock) {
                 stopIfDryRunCancelled();
-                ConfigChange effective = new ConfigChange(applied, findTarget(change));
+                ConfigChange effective = new ConfigChange(applied, addRetained(findTarget(change)));
                 DryRunScreen screen = new DryRunScreen(connection, environment, application, effective);
                 if (screen.isTooLarge()) return Map.of();
                 stopIfDryRunCancelled();
@@ -269,7 +277,7 @@ public final class ReleaseSwitch
         public List<ChangeForecast.Entry> forecast(ConfigChange change) {
             synchronized (lock) {
                 try {
-                    if (!isDryRunLate()) return forecast(findTarget(change));
+                    if (!isDryRunLate()) return forecast(findTarget(change), change);
                 } catch (RuntimeException e) {
                     if (!isDryRunLate()) throw e;
                 }
@@ -281,17 +289,21 @@ public final class ReleaseSwitch
             }
         }
 
-        private List<ChangeForecast.Entry> forecast(ConfigSnapshot next) {
+        private List<ChangeForecast.Entry> forecast(ConfigSnapshot target, ConfigChange change) {
+            ConfigSnapshot next = addRetained(target);
             boolean direct = usesSdkDirectly();
             UnaryOperator<KeyStatus> mark = skipped.findMarker(next);
             PropertyDiff diff = diff(applied, next);
             diff.newValues().cancelWhen(this::isDryRunLate);
-            return connection
-                    .inspect(application, next, () -> statusResolver.forecastChange(forecastSteps(diff)))
-                    .stream()
-                    .filter(each -> !direct || !isLeftToSdk(diff, each.status()))
-                    .map(each -> new ChangeForecast.Entry(mark.apply(each.status()), each.warning()))
-                    .toList();
+            List<ChangeForecast.Entry> entries = new ArrayList<>();
+            for (ChangeForecast.Entry each :
+                    connection.inspect(application, next, () -> statusResolver.forecastChange(forecastSteps(diff))))
+                if (!direct || !isLeftToSdk(diff, each.status()))
+                    entries.add(new ChangeForecast.Entry(mark.apply(each.status()), each.warning()));
+            for (KeyStatus each :
+                    retained.after(new ConfigChange(applied, target)).listStatuses(retained, change))
+                entries.add(new ChangeForecast.Entry(each, ChangeForecast.Warning.NONE));
+            return entries;
         }
 
         private boolean isDryRunLate() {
@@ -333,7 +345,8 @@ public final class ReleaseSwitch
             });
         }
 
-        private Optional<String> validate(ConfigSnapshot next, boolean dryRun) {
+        private Optional<String> validate(ConfigSnapshot target, boolean dryRun) {
+            ConfigSnapshot next = addRetained(target);
             skipped.remove(next);
             try {
                 Optional<String> unreadable = connection.findUnreadable(application, new ConfigChange(applied, next));
@@ -413,7 +426,10 @@ public final class ReleaseSwitch
             return true;
         }
 
-        private void switchTo(ConfigSnapshot next, ConfigChange change) {
+        private void switchTo(ConfigSnapshot target, ConfigChange change) {
+            RetainedValues earlier = retained;
+            RetainedValues later = earlier.after(new ConfigChange(applied, target));
+            ConfigSnapshot next = addRetained(target);
             statuses = List.of();
             ConfigChange effective = new ConfigChange(applied, next);
             ReleaseAttempt attempt = new ReleaseAttempt(diff(applied, next), connection.reads());
@@ -428,17 +444,21 @@ public final class ReleaseSwitch
                 throw undo(attempt, effective, event, e);
             }
             applied = next;
+            retained = later;
             statuses = statusResolver.resolve(attempt, event::wasQueried);
             if (usesSdkDirectly()) statuses.removeIf(each -> isLeftToSdk(attempt.diff(), each));
             statuses.replaceAll(skipped.findMarker(next));
+            statuses.addAll(later.listStatuses(earlier, change));
             log(event);
             Set<String> restored = new HashSet<>(change.changedKeys());
+            restored.addAll(earlier.keys());
             // The SDK does not know the keys of profile documents, so it would keep their failure.
             failedKeys.stream().filter(key -> !failed.contains(key)).forEach(restored::add);
             failedKeys.removeAll(restored);
             failedKeys.removeAll(attempt.diff().releasedKeys());
             restored.removeAll(attempt.diff().releasedKeys());
-            restored.removeIf(key -> KeyAliases.isAliasOfAny(key, attempt.diff().releasedKeys()));
+            restored.removeIf(key -> later.contains(key)
+                    || KeyAliases.isAliasOfAny(key, attempt.diff().releasedKeys()));
             restored.forEach(key -> statuses.add(new KeyStatus(key, Effect.LIVE, "back at the value in use")));
         }
 

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
@@ -155,16 +156,61 @@ final class ImportedFiles {
                 .toList();
     }
 
-    /** Returns the documents for all profiles. A rejected key comes from the release that has its last accepted value. */
+    /** Returns the documents for all profiles. */
     private List<PropertyDocument> listAll(ConfigSnapshot state) {
+        return selection.of(state.files().keySet()).stream()
+                .flatMap(file -> listAll(state, file).stream())
+                .toList();
+    }
+
+    /** A rejected or retained key comes from the release that has its last accepted value. */
+    private List<PropertyDocument> listAll(ConfigSnapshot state, String file) {
         List<PropertyDocument> all = new ArrayList<>();
-        for (String file : selection.of(state.files().keySet())) {
-            List<KeptKeys> kept = state.keptKeys(file);
-            for (KeptKeys keys : kept) read(keys.source()).forEach(each -> all.add(each.retain(keys::covers)));
-            for (PropertyDocument each : read(state.files().get(file)))
-                all.add(kept.isEmpty() ? each : each.retain(key -> kept.stream().noneMatch(keys -> keys.covers(key))));
-        }
+        List<KeptKeys> kept = state.keptKeys(file);
+        for (KeptKeys keys : kept) read(keys.source()).forEach(each -> all.add(each.retain(keys::covers)));
+        for (PropertyDocument each : read(state.files().get(file)))
+            all.add(kept.isEmpty() ? each : each.retain(key -> kept.stream().noneMatch(keys -> keys.covers(key))));
         return all;
+    }
+
+    /** Returns the entries of the active documents that make Spring Boot load further files. */
+    List<Map.Entry<String, String>> listDirectives(ConfigSnapshot state) {
+        List<Map.Entry<String, String>> found = new ArrayList<>();
+        for (PropertyDocument each : documents(state, layout))
+            for (String key : each.names())
+                if (PropertyDiff.isDirective(key)) found.add(Map.entry(key, String.valueOf(each.value(key))));
+        return found;
+    }
+
+    /** Returns the keys whose values a change removes, each with its file. A list that is shortened or a key that is respelled stays. */
+    Map<String, String> findRemoved(ConfigChange change) {
+        Set<String> changed = changed(change);
+        Map<String, String> removed = new HashMap<>();
+        Set<ConfigurationPropertyName> overriding = new HashSet<>();
+        for (String file : selection.of(change.before().files().keySet())) {
+            Set<ConfigurationPropertyName> remaining = new HashSet<>(overriding);
+            listActiveKeys(change.after(), file).forEach(key -> remaining.add(nameOfWhole(key)));
+            boolean deleted = !change.after().files().containsKey(file);
+            for (String key : listActiveKeys(change.before(), file)) {
+                boolean selectsFiles = key.startsWith("spring.config.") || PropertyDiff.isDirective(key);
+                if (changed.contains(key) && !remaining.contains(nameOfWhole(key)) && (deleted || !selectsFiles))
+                    removed.put(key, file);
+                overriding.add(nameOfWhole(key));
+            }
+        }
+        return removed;
+    }
+
+    private static ConfigurationPropertyName nameOfWhole(String key) {
+        return PropertyDiff.nameOf(KeptKeys.nameOf(key));
+    }
+
+    private List<String> listActiveKeys(ConfigSnapshot state, String file) {
+        Activation activation = layout.activation();
+        return listAll(state, file).stream()
+                .filter(each -> activation == null || activation.counts(each))
+                .flatMap(each -> each.values().keySet().stream())
+                .toList();
     }
 
     private List<PropertyDocument> read(@Nullable FileContent file) {

@@ -196,9 +196,13 @@ public final class PropertyDiff {
     /** Returns the changed keys that load further files. Spring Boot processes these in every source, so nothing overrides them. */
     public List<ConfigurationPropertyName> findChangedDirectives() {
         return importedKeys.stream()
-                .filter(key -> key.startsWith("spring.config.import") || key.startsWith("spring.profiles.include"))
+                .filter(PropertyDiff::isDirective)
                 .map(PropertyDiff::nameOf)
                 .toList();
+    }
+
+    static boolean isDirective(String key) {
+        return key.startsWith("spring.config.import") || key.startsWith("spring.profiles.include");
     }
 
     /** Returns the keys whose effective value changed, spelled as in their source. */
@@ -252,7 +256,8 @@ public final class PropertyDiff {
             Optional<KeyStatus> hidden =
                     own == null || !released || hypothetical ? Optional.empty() : explainProfileDocument(own, key);
             if (hidden.isPresent()) return hidden.get();
-            if (released && (hypothetical || importedKeys.contains(key)))
+            boolean uncovered = winner != null && own == null && wasImported(key);
+            if (uncovered || (released && (hypothetical || importedKeys.contains(key))))
                 return new KeyStatus(key, Effect.LIVE, "the effective value is the same");
             if (winner == null || released)
                 return new KeyStatus(key, Effect.NOT_READ, "not in an imported, active document");
@@ -261,6 +266,12 @@ public final class PropertyDiff {
                     : winner.source().getName();
             return new KeyStatus(key, Effect.OVERRIDDEN, source.toString());
         });
+    }
+
+    /** Returns whether the value of a key came from an imported file before the change. */
+    private boolean wasImported(String key) {
+        PropertyView.Winner winner = connection.inspect(application, change.before(), () -> before.findWinner(key));
+        return winner != null && connection.source(winner.source().getName()) != null;
     }
 
     /** Returns the status of a key that was set for all profiles, if the winning source is a profile's document in the same file. */

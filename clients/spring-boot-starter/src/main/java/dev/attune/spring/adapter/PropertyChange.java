@@ -47,4 +47,7 @@ public interface PropertyChange {
 
     /** Reports that a dry run skips a check of the changed keys at or below {@code prefix}. Call it in {@link ComponentAdapter#forecast}. */
     default void reportUnchecked(String prefix, String reason) {}
+
+    /** Adds a note to the status of the changed keys at or below {@code prefix}. It changes no effect, and is no warning. */
+    default void addNote(String prefix, String note) {}
 }

@@ -22,6 +22,7 @@ final class AdapterChange implements PropertyChange {
     private final Map<ConfigurationPropertyName, String> unreadHints = new HashMap<>();
     private final Map<ConfigurationPropertyName, String> unknownReasons = new HashMap<>();
     private final Map<ConfigurationPropertyName, String> skippedChecks = new HashMap<>();
+    private final Map<ConfigurationPropertyName, String> notes = new HashMap<>();
 
     AdapterChange(PropertyDiff diff, Environment environment, boolean dryRun) {
         this.dryRun = dryRun;
@@ -79,14 +80,20 @@ final class AdapterChange implements PropertyChange {
         skippedChecks.put(PropertyDiff.nameOf(prefix), reason);
     }
 
+    @Override
+    public void addNote(String prefix, String note) {
+        notes.put(PropertyDiff.nameOf(prefix), note);
+    }
+
     /** Returns the effect of a key that the adapter handles. */
     Finding toFinding(ConfigurationPropertyName key, String component) {
-        return find(unreadHints, key)
+        Finding finding = find(unreadHints, key)
                 .map(hint -> new Finding("", Effect.NOT_READ, hint))
                 .or(() -> find(restartReasons, key)
                         .map(reason -> new Finding("", Effect.RESTART_REQUIRED, component + ": " + reason)))
                 .or(() -> find(unknownReasons, key).map(reason -> new Finding("", Effect.UNKNOWN, reason)))
                 .orElse(new Finding("", Effect.LIVE, component));
+        return find(notes, key).map(finding::withNote).orElse(finding);
     }
 
     Optional<String> findSkippedCheck(ConfigurationPropertyName key) {

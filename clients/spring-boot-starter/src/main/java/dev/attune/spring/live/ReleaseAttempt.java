@@ -52,6 +52,10 @@ public final class ReleaseAttempt implements UndoLog {
         static Finding ofSingleRead(String bean, String reader) {
             return new Finding(bean, Effect.RESTART_REQUIRED, "read once by bean " + reader, true);
         }
+
+        Finding withNote(String note) {
+            return new Finding(bean, effect, detail.isEmpty() ? note : detail + "; " + note, readOnce);
+        }
     }
 
     ReleaseAttempt(PropertyDiff diff, KeyReadLog reads) {

@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /** A Druid pool with its own login keys, whose size comes from a key that several pools could share. */
 @Timeout(120)
@@ -73,6 +74,65 @@ class DruidAdapterTest {
                 app.tryRelease(PASSWORD, "db.main.url=jdbc:h2:mem:other");
                 app.awaitStatus("db.main.url", Effect.RESTART_REQUIRED);
             }
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class BootApplication {}
+
+    private static RunningApplication startWithType(Class<?> type) throws Exception {
+        String base =
+                """
+                spring.datasource.type=%s
+                spring.datasource.url=jdbc:h2:mem:%s
+                spring.datasource.username=shop
+                spring.datasource.password=first"""
+                        .formatted(type.getName(), type.getSimpleName());
+        return new RunningApplication(BootApplication.class, RunningApplication.Web.NONE, base);
+    }
+
+    @Test
+    void poolThatSpringBootBuilds_hasItsLoginTested() throws Exception {
+        try (RunningApplication app = startWithType(DruidDataSource.class);
+                Connection first = app.bean(DruidDataSource.class).getConnection();
+                Statement statement = first.createStatement()) {
+            String password = "spring.datasource.password=second";
+            assertThat(app.tryRelease(password).orElseThrow()).contains("cannot log in as shop");
+
+            statement.execute("SET PASSWORD 'second'");
+            app.releaseLive(password);
+            assertThat(app.bean(DruidDataSource.class).getPassword()).isEqualTo("second");
+
+            assertThat(app.forecast("spring.datasource.password=third", "spring.datasource.password"))
+                    .matches(key -> !key.warning() && key.detail().endsWith("does not log in to the database"));
+            assertThat(app.dryRun(password, "spring.datasource.max-active=3")).contains("max-active not_read");
+        }
+    }
+
+    @Test
+    void poolWithoutAnAdapter_saysThatItsLoginWasNotTested() throws Exception {
+        try (RunningApplication app = startWithType(SimpleDriverDataSource.class)) {
+            String key = "spring.datasource.password";
+            assertThat(app.forecast(key + "=wrong", key))
+                    .matches(each -> !each.warning() && each.detail().endsWith("the login was not tested"));
+
+            assertThat(app.tryRelease(key + "=wrong", "spring.datasource.name=main"))
+                    .isEmpty();
+            assertThat(app.awaitStatus(key, Effect.RESTART_REQUIRED)).endsWith("the login was not tested");
+            assertThat(app.awaitStatus("spring.datasource.name", Effect.RESTART_REQUIRED))
+                    .doesNotContain("login");
+        }
+    }
+
+    @Test
+    void idleConnections_aboveALowerSize_areClosed() throws Exception {
+        String base = "db.maxActive=8\ndb.main.url=jdbc:h2:mem:idle";
+        try (RunningApplication app = new RunningApplication(Application.class, RunningApplication.Web.NONE, base)) {
+            DruidDataSource pool = app.bean(DruidDataSource.class);
+            pool.fill();
+            app.releaseLive("db.maxActive=2");
+            assertThat(pool.getPoolingCount()).isLessThanOrEqualTo(2);
         }
     }
 

@@ -135,6 +135,16 @@ final class RoutingAdapterTest {
             assertThat(app.awaitStatus(DYNAMIC + "datasource.master.password", Effect.UNKNOWN))
                     .contains("login fails");
             assertThat(master.getMaximumPoolSize()).isEqualTo(4);
+
+            DruidDataSource slave = (DruidDataSource) findPool(app, "slave_1");
+            String maxActive = DYNAMIC + "datasource.slave_1.druid.max-active";
+            slave.fill();
+            assertThat(app.tryRelease(maxActive + "=2", DYNAMIC + "druid.initial-size=3"))
+                    .isEmpty();
+            assertThat(app.awaitStatus(maxActive, Effect.UNKNOWN)).contains("below initial-size");
+            app.tryRelease(maxActive + "=3", DYNAMIC + "druid.initial-size=3");
+            app.awaitStatus(maxActive, Effect.LIVE);
+            assertThat(slave.getPoolingCount()).isLessThanOrEqualTo(3);
         }
     }
 

@@ -143,20 +143,33 @@ final class RunningApplication implements AutoCloseable {
                 : Optional.of(config.rejectedUpdate().orElseThrow().reason());
     }
 
-    /** Returns the summary of a dry run, and a line for each key. Asks again if the instance misses the vote, or its status is outdated. */
-    String dryRun(String... lines) {
+    /** Makes a dry run. Asks again if the instance misses the vote, or its status is outdated. */
+    private VoteResponse vote(String... lines) {
         long current =
                 Objects.requireNonNull(config.snapshot().files().get(FILE)).release();
         Map<String, Object> edit =
                 Map.of("application", NAME, "file", FILE, "base", current, "text", render(String.join("\n", lines)));
         String body = Records.write(Map.of("edits", List.of(edit))).toUtf8();
         RestClient client = RestClient.of(server.endpoint()).withToken(server.token());
-        VoteResponse vote = await().forever()
+        return await().forever()
                 .pollDelay(Duration.ZERO)
                 .until(
                         () -> Records.read(
                                 Bytes.utf8(client.call("POST", "/api/v1/envs/test/vote", body)), VoteResponse.class),
                         each -> !each.summary().matches(".*(no response|already rejects).*"));
+    }
+
+    /** Returns the forecast of a dry run for one key. */
+    VoteResponse.Key forecast(String line, String key) {
+        return Objects.requireNonNull(vote(line).forecast()).stream()
+                .filter(each -> each.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the summary of a dry run, and a line for each key. */
+    String dryRun(String... lines) {
+        VoteResponse vote = vote(lines);
         return vote.summary()
                 + Stream.ofNullable(vote.forecast())
                         .flatMap(List::stream)

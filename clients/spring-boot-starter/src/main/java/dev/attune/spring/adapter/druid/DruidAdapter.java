@@ -8,6 +8,7 @@ import dev.attune.spring.adapter.UndoLog;
 import dev.attune.spring.adapter.support.AdapterMetrics;
 import dev.attune.spring.adapter.support.LibraryCalls;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
@@ -18,11 +19,12 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 
-/** Changes the sizes, timeouts and password of every singleton Druid pool that is bound to properties. Thread-safe. */
+/** Changes the sizes, timeouts and password of every singleton Druid pool, as far as they come from properties. Thread-safe. */
 public final class DruidAdapter implements ComponentAdapter, BeanPostProcessor, PriorityOrdered {
     private final ConfigurableListableBeanFactory factory;
     private final Environment environment;
     private final Map<String, DruidPool> pools = new ConcurrentSkipListMap<>();
+    private final Map<String, DruidLogin> logins = new ConcurrentSkipListMap<>();
 
     public DruidAdapter(ConfigurableListableBeanFactory factory, Environment environment) {
         this.factory = factory;
@@ -41,9 +43,12 @@ public final class DruidAdapter implements ComponentAdapter, BeanPostProcessor, 
         if (bean instanceof DruidDataSource pool
                 && factory.containsBeanDefinition(name)
                 && factory.getMergedBeanDefinition(name).isSingleton()
-                && !factory.containsBeanDefinition("scopedTarget." + name))
-            LibraryCalls.findPrefix(factory, name)
-                    .ifPresent(prefix -> pools.putIfAbsent(name, new DruidPool(pool, prefix, Binder.get(environment))));
+                && !factory.containsBeanDefinition("scopedTarget." + name)) {
+            Binder binder = Binder.get(environment);
+            Optional<String> prefix = LibraryCalls.findPrefix(factory, name);
+            prefix.ifPresent(each -> pools.putIfAbsent(name, new DruidPool(pool, each, binder)));
+            DruidLogin.find(pool, prefix, binder).ifPresent(login -> logins.putIfAbsent(name, login));
+        }
         return bean;
     }
 
@@ -54,7 +59,8 @@ public final class DruidAdapter implements ComponentAdapter, BeanPostProcessor, 
 
     @Override
     public boolean handles(ConfigurationPropertyName key) {
-        return pools.values().stream().anyMatch(pool -> pool.handles(key));
+        return pools.values().stream().anyMatch(pool -> pool.handles(key))
+                || logins.values().stream().anyMatch(login -> login.handles(key));
     }
 
     @Override
@@ -65,16 +71,19 @@ public final class DruidAdapter implements ComponentAdapter, BeanPostProcessor, 
     @Override
     public void validate(PropertyChange change) {
         pools.values().forEach(pool -> pool.validate(change));
+        logins.values().forEach(login -> login.validate(change));
     }
 
     @Override
     public void forecast(PropertyChange change) {
         pools.values().forEach(pool -> pool.forecast(change));
+        logins.values().forEach(login -> login.forecast(change));
     }
 
     @Override
     public void apply(PropertyChange change, UndoLog undo) {
         pools.values().forEach(pool -> pool.apply(change, undo));
+        logins.values().forEach(login -> login.apply(change, undo));
     }
 
     @Override

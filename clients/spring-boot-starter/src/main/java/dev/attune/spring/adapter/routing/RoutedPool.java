@@ -42,10 +42,25 @@ record RoutedPool(
 
     void forecast(PropertyChange change) {
         login.ifPresent(each -> each.report(change, RoutedLogin.NOT_TESTED));
-        if (isResized(change) && bindSizes(change.binder()).isEmpty())
-            sizeKeys()
-                    .forEach(key -> change.reportUnknown(
-                            key.toString(), "the pool keeps its size, because the new one is missing or invalid"));
+        if (!isResized(change)) return;
+        Optional<Sizes> sizes = bindSizes(change.binder());
+        if (sizes.isEmpty()) reportSizes(change, "the pool keeps its size, because the new one is missing or invalid");
+        else if (sizes.get().upper < findInitialSize(change.binder()))
+            reportSizes(change, "max-active is below initial-size, so a restart would break the pool");
+    }
+
+    private void reportSizes(PropertyChange change, String detail) {
+        sizeKeys().forEach(key -> change.reportUnknown(key.toString(), detail));
+    }
+
+    /** Returns the number of connections that a Druid pool opens at the next start; 0 for other pools, or if it is no number. */
+    private int findInitialSize(Binder binder) {
+        if (library != PoolLibrary.DRUID) return 0;
+        return upperKeys.stream()
+                .flatMap(key -> RoutedLogin.bindText(binder, key.getParent().append("initial-size")).stream())
+                .findFirst()
+                .map(text -> text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0)
+                .orElseGet(() -> upperKeys.size() > 1 ? 0 : count("getInitialSize"));
     }
 
     void resize(PropertyChange change, UndoLog undo) {
@@ -91,6 +106,12 @@ record RoutedPool(
         LibraryCalls.call(pool, "set" + library.lower.accessor(), Math.min(sizes.lower, sizes.upper));
         LibraryCalls.call(pool, "set" + library.upper.accessor(), sizes.upper);
         if (library == PoolLibrary.HIKARI) ConnectionEvictor.evictAboveMaximum(pool);
+        // Druid lends its idle connections regardless of the maximum.
+        else if (count("getActiveCount") + count("getPoolingCount") > sizes.upper) LibraryCalls.call(pool, "shrink");
+    }
+
+    private int count(String getter) {
+        return (Integer) LibraryCalls.get(pool, getter);
     }
 
     Map<String, String> currentValues() {

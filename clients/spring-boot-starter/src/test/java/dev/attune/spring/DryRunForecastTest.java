@@ -34,6 +34,7 @@ import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -534,7 +535,7 @@ final class DryRunForecastTest {
                     .containsExactlyInAnyOrder(
                             "sse.enabled restart_required",
                             "sse.path restart_required",
-                            "sse.server.port restart_required",
+                            "sse.server.port not_read! ",
                             "sse.timeuot not_read! did you mean sse.timeout?",
                             "other not_read! ");
 
@@ -542,6 +543,110 @@ final class DryRunForecastTest {
             Started.release(server, context, "sse: {enabled: true, path: /b}");
             assertThat(Started.awaitStatus(context, "sse.path", KeyStatus.Effect.RESTART_REQUIRED))
                     .contains("sse.enabled");
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty("spring.cache.enabled")
+    static class FeatureWithMetadata {}
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty("opaque.enabled")
+    static class FeatureWithoutDeclarations {}
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty("sse.enabled")
+    static class EventsMonitor {}
+
+    static class MailSender {
+        @Value("${mail.host}")
+        String host = "";
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty("mail.enabled")
+    @Import(MailSender.class)
+    static class MailFeature {
+        @Bean
+        @ConfigurationProperties("mail.signing")
+        Signing mailSigning(@Value("${mail.port:25}") int port) {
+            return new Signing();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import({
+        FeatureWithMetadata.class,
+        FeatureWithoutDeclarations.class,
+        EventsFeature.class,
+        EventsMonitor.class,
+        MailFeature.class
+    })
+    static class Features {}
+
+    @Test
+    void keyBesideASwitch_waitsOnlyIfItIsDeclared_orNothingIs() throws Exception {
+        server.put(Started.ENVIRONMENT, "features", FILE, "sse.enabled: false");
+        try (var context = Started.app(server, "features", Features.class)) {
+            String text =
+                    """
+                    spring.cache: {enabled: true, redis: {ttl: 1s, key-prefix: a}}
+                    opaque: {enabled: true, anything: 1}
+                    sse: {enabled: true, route: /a}
+                    mail: {enabled: true, host: h, port: 1, signing.secret: s, postage: 1}
+                    """;
+            VoteResponse vote = vote("features", text);
+            assertThat(describe(vote))
+                    .filteredOn(each -> !each.endsWith("restart_required"))
+                    .containsExactlyInAnyOrder(
+                            "spring.cache.redis.ttl not_read! ", "sse.route not_read! ", "mail.postage not_read! ");
+            assertThat(context.isRunning()).isTrue();
+        }
+    }
+
+    @Test
+    void keyOfAnAbsentLibrary_isNotSuggested() throws Exception {
+        try (var context = run("absent", "discount: 1")) {
+            assertThat(describe(vote("absent", "{discount: 1, spring.datasource.max-pool-size: 5}")))
+                    .containsExactly("spring.datasource.max-pool-size not_read! ");
+            assertThat(context.isRunning()).isTrue();
+        }
+    }
+
+    @Test
+    void removalOfAKey_thatALowerSourceSetsToTheSameValue_isLive() throws Exception {
+        server.put(Started.ENVIRONMENT, "same", FILE, "{discount: 1, pinned: 1}");
+        var builder = new SpringApplicationBuilder(Application.class).properties("discount=1");
+        try (var context = Started.app(
+                "same",
+                builder,
+                "attune.endpoints=" + server.endpoint(),
+                "attune.token=" + server.token(),
+                "pinned=1")) {
+            assertThat(describe(vote("same", "greeting: hi")))
+                    .containsExactly("discount live", "greeting live", "pinned overridden");
+            assertThat(context.isRunning()).isTrue();
+        }
+    }
+
+    static class Hasher {
+        final int hash;
+
+        Hasher(Signing signing) {
+            hash = signing.secret.hashCode();
+        }
+    }
+
+    @Test
+    void valueThatTwoBeansCopy_namesBoth() throws Exception {
+        server.put(Started.ENVIRONMENT, "copies", FILE, "signing.secret: a");
+        try (var context =
+                Started.app(server, "copies", Application.class, "spring.main.sources=" + Hasher.class.getName())) {
+            Started.release(server, context, "signing.secret: b");
+            assertThat(Started.awaitStatus(context, "signing.secret", KeyStatus.Effect.UNKNOWN))
+                    .contains("signer", "Hasher");
+            assertThat(context.getBean(Hasher.class).hash).isEqualTo("a".hashCode());
         }
     }
 

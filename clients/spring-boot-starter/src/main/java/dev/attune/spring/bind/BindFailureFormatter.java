@@ -1,6 +1,7 @@
 package dev.attune.spring.bind;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ public final class BindFailureFormatter {
         List<String> messages = new ArrayList<>();
         for (ObjectError error : errors) {
             String subject = error instanceof FieldError field
-                    ? prefix + "." + field.getField() + ": " + field.getRejectedValue()
+                    ? prefix + "." + field.getField() + ": " + describeValue(field.getRejectedValue())
                     : prefix.toString();
             messages.add(subject + " (expected: "
                     + Objects.toString(
@@ -44,6 +45,10 @@ public final class BindFailureFormatter {
                     + ")");
         }
         return messages;
+    }
+
+    private static String describeValue(@Nullable Object value) {
+        return value instanceof Object[] elements ? Arrays.toString(elements) : String.valueOf(value);
     }
 
     private static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {

@@ -179,7 +179,7 @@ record ConditionalSource(
         return MergedAnnotations.from(source).stream(Conditional.class).count();
     }
 
-    private static Stream<Method> beanMethods(Class<?> type) {
+    static Stream<Method> beanMethods(Class<?> type) {
         return Arrays.stream(ReflectionUtils.getUniqueDeclaredMethods(
                 type, method -> AnnotatedElementUtils.hasAnnotation(method, Bean.class)));
     }

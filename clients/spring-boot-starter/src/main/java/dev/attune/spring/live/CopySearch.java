@@ -29,6 +29,8 @@ import org.springframework.util.ReflectionUtils;
  * startup code that reads it may have kept it. Use it once.
  */
 final class CopySearch {
+    private static final int NAMED_READERS_MAX = 3;
+
     private final ApplicationClasses classes;
     private final StartupCode code;
     private final ValueHolder holder;
@@ -59,14 +61,24 @@ final class CopySearch {
                 .map(each -> "the static field " + each.getName() + KeyStatus.HAS_VALUE
                         + "but other classes may have copied the old one")
                 .min(String::compareTo);
-        return shared.or(() ->
-                        listUnrepeated().filter(this::reads).findFirst().map(each -> describeCopy(each.describe())))
+        return shared.or(this::findReaders)
                 .or(() -> listUnrepeated()
                         .filter(this::exposes)
                         .findFirst()
                         .map(each -> "the field" + KeyStatus.HAS_VALUE + "but " + each.describe()
                                 + " passes the bean to code that may have copied the old one"))
                 .or(this::findExpression);
+    }
+
+    /** Names several readers, because the search cannot tell whose copy matters. */
+    private Optional<String> findReaders() {
+        List<String> readers = listUnrepeated()
+                .filter(this::reads)
+                .map(EntryMethod::describe)
+                .distinct()
+                .limit(NAMED_READERS_MAX)
+                .toList();
+        return readers.isEmpty() ? Optional.empty() : Optional.of(describeCopy(String.join(", ", readers)));
     }
 
     private static String describeCopy(String reader) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.util.StringUtils;
 
@@ -43,6 +44,14 @@ final class KeyHints {
         return suggest(key, known -> known);
     }
 
+    /** Returns whether a feature's class or the metadata has a key, or neither has any setting of these switches. */
+    boolean mayBeSetting(ConfigurationPropertyName name, List<PendingSwitch> switches) {
+        if (switches.stream().anyMatch(each -> each.declares(name))
+                || findDeclaration(name).isPresent()) return true;
+        return switches.stream()
+                .noneMatch(each -> each.hasSettingAmong(Stream.concat(each.settings().stream(), metadata.names())));
+    }
+
     /** Works like {@link #suggest(String)}, but only with the keys of the features that these switches turn on. */
     String suggestWithin(String key, List<PendingSwitch> switches) {
         if (switches.stream().anyMatch(each -> each.declares(PropertyDiff.nameOf(key)))) return "";
@@ -67,7 +76,7 @@ final class KeyHints {
         Set<String> known = new LinkedHashSet<>(reads.listKeys());
         for (Declaration each : metadata.all()) {
             if (each.deprecated()) known.remove(each.key());
-            else known.add(each.isMap() ? moveInto(each.key(), key) : each.key());
+            else if (metadata.isInstalled(each)) known.add(each.isMap() ? moveInto(each.key(), key) : each.key());
         }
         return NearestKey.suggest(key, select.apply(known));
     }

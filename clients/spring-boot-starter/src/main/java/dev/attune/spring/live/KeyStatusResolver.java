@@ -42,6 +42,7 @@ final class KeyStatusResolver {
     private final ConfigurableListableBeanFactory factory;
     private final SpringMetadata metadata;
     private final KeyReadLog reads;
+    private final UntestedLogins logins;
     // The value that the application started with, for each key that may need a restart. Empty if the key was not set.
     private final Map<ConfigurationPropertyName, Optional<String>> valuesInUse = new HashMap<>();
 
@@ -49,6 +50,7 @@ final class KeyStatusResolver {
         this.metadata = metadata;
         this.factory = factory;
         this.reads = reads;
+        this.logins = new UntestedLogins(factory);
     }
 
     static boolean isReadEarly(ConfigurationPropertyName key) {
@@ -82,7 +84,7 @@ final class KeyStatusResolver {
             ConfigurationPropertyName name = PropertyDiff.nameOf(key);
             boolean listened =
                     queried.test(key) || readers.getOrDefault(name, Set.of()).contains(KeyReader.LISTENER);
-            Finding worst = findWorst(attempt, name, listened);
+            Finding worst = logins.addNote(findWorst(attempt, name, listened), attempt, affectedNames(diff, name));
             Finding finding =
                     explainPending(attempt, key, worst, hints).orElseGet(() -> addHint(diff, key, worst, hints));
             statuses.add(trackRestart(diff, key, finding, inUse));
@@ -108,13 +110,17 @@ final class KeyStatusResolver {
         if (worst.effect() != Effect.NOT_READ
                 || !worst.detail().isEmpty()
                 || attempt.diff().newValue(key).isEmpty()) return Optional.empty();
-        List<PendingSwitch> switches = affectedNames(attempt.diff(), PropertyDiff.nameOf(key)).stream()
-                .flatMap(name -> attempt.remarks().findSwitches(name).stream())
-                .toList();
+        List<PendingSwitch> switches = new ArrayList<>();
+        boolean waits = false;
+        for (ConfigurationPropertyName name : affectedNames(attempt.diff(), PropertyDiff.nameOf(key))) {
+            List<PendingSwitch> near = attempt.remarks().findSwitches(name);
+            switches.addAll(near);
+            waits |= !near.isEmpty() && hints.mayBeSetting(name, near);
+        }
         if (switches.isEmpty()) return Optional.empty();
         String hint = hints.suggestWithin(key, switches);
         return Optional.of(
-                hint.isEmpty()
+                waits && hint.isEmpty()
                         ? new Finding(
                                 "",
                                 Effect.RESTART_REQUIRED,

@@ -1,9 +1,9 @@
 package dev.attune.server.datadir;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.text.OptionFile;
 import dev.attune.server.options.Engine;
+import dev.attune.services.keyspace.ClusterFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +24,6 @@ import java.util.regex.Pattern;
 public record NodeIdentity(
         MemberId member, String networkId, Engine engine, boolean witness, boolean begun, int format) {
     private static final String FILE = "identity.properties";
-
-    // Only a compatibility level marks a directory, so a higher mark is from a later version.
-    private static final int FORMAT_MAX = CompatibilityLevel.NEWEST.number();
 
     // The engine is the only entry whose unknown values all released versions refuse and print, so it carries the
     // format.
@@ -62,9 +59,9 @@ public record NodeIdentity(
 
     /** Fails for data of a later version. */
     public static void requireSupported(String data, int format) throws IOException {
-        if (format > FORMAT_MAX)
+        if (format > ClusterFeature.SUPPORTED_LEVEL)
             throw new IOException(data + " is in data format " + format + ", and this version reads formats up to "
-                    + FORMAT_MAX
+                    + ClusterFeature.SUPPORTED_LEVEL
                     + ". Start the later version again, or restore a backup from before the upgrade.");
     }
 

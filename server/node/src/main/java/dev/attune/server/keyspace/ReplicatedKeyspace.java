@@ -22,6 +22,7 @@ import dev.attune.server.state.Quarantine;
 import dev.attune.server.state.ReplicaMonitor;
 import dev.attune.server.state.StateHost;
 import dev.attune.server.state.WatchLoop;
+import dev.attune.services.cluster.FormatRecorder;
 import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.ClusterFeature;
@@ -243,8 +244,16 @@ public final class ReplicatedKeyspace implements Keyspace {
     }
 
     @Override
-    public CompletableFuture<Void> requireFeature(ClusterFeature feature) {
+    public CompletableFuture<Void> checkFeature(ClusterFeature feature) {
         return new FeatureGate(new KeyspaceClient(this), log::status).require(feature);
+    }
+
+    @Override
+    public CompletableFuture<Void> requireFeature(ClusterFeature feature) {
+        CompletableFuture<Void> checked = checkFeature(feature);
+        return FormatRecorder.covers(feature)
+                ? checked.thenCompose(done -> new FormatRecorder(this).record(feature.level()))
+                : checked;
     }
 
     @Override

@@ -51,6 +51,7 @@ import dev.attune.services.autopilot.AutopilotProvider;
 import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.cluster.FormatRecorder;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
 import dev.attune.services.delivery.CheckedDelivery;
@@ -495,6 +496,7 @@ public final class AttuneNode implements AutoCloseable {
                             : core.catchUp()
                                     .thenCompose(current -> receiveKeys())
                                     .thenCompose(received -> bootstrap.storeLevel())
+                                    .thenCompose(stored -> new FormatRecorder(core.keyspace()).recordEarlierVersion())
                                     .thenCompose(stored -> bootstrap.announce(options.self(peerPort(), apiPort)))
                                     .thenCompose(done -> bootstrap.ensureAdministrator(
                                             core.threads().background()))

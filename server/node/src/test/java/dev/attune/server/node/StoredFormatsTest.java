@@ -26,6 +26,7 @@ import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.UserService;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
+import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.level.LevelService;
@@ -152,8 +153,11 @@ final class StoredFormatsTest {
             assertThat(Files.readString(identity).equals(unmarked)).isEqualTo(start == 0);
         }
 
-        Files.writeString(identity, Files.readString(identity).replace("format 6", "format 7"));
-        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {})).hasMessageContaining("reads formats up to 6");
+        Files.writeString(
+                identity,
+                Files.readString(identity).replace("format 6", "format " + (ClusterFeature.SUPPORTED_LEVEL + 1)));
+        assertThatThrownBy(() -> AttuneNode.start(options, cause -> {}))
+                .hasMessageContaining("reads formats up to " + ClusterFeature.SUPPORTED_LEVEL);
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import java.util.function.Function;
 public final class StoredLevel {
     public static final Bytes KEY = SystemKeys.of("cluster/level");
 
-    private static final Bytes FORMAT_KEY = SystemKeys.of("cluster/format");
+    static final Bytes FORMAT_KEY = SystemKeys.of("cluster/format");
 
     /** The level of 7b562636, the last version that stored none. */
     private static final int LAST_UNSTORED = 1;

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * A feature whose data an earlier version would misread. Each member announces the level of its version in its member record, and
- * {@link Keyspace#requireFeature} refuses a feature until every member has its level.
+ * {@link Keyspace#requireFeature} refuses a feature until every member has its level. That level is also the feature's data format,
+ * which earlier versions refuse to open from the first use on.
  */
 public enum ClusterFeature {
     FOLDERS(1, "A file name with a folder"),
@@ -45,10 +46,10 @@ public enum ClusterFeature {
     ;
 
     /**
-     * The level of this version; the last released one is 7. The first feature that is added after a release raises it. A member that
-     * announces none has level 0.
+     * The level of this version, and of its new features; the last released one is 7. The first feature that is added after a release
+     * raises it. A member that announces none has level 0.
      */
-    public static final int SUPPORTED_LEVEL = 7;
+    public static final int SUPPORTED_LEVEL = 8;
 
     private final int level;
     private final String subject;

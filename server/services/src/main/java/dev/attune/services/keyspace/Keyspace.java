@@ -61,8 +61,13 @@ public interface Keyspace {
     }
 
     /** Fails with {@code FAILED_PRECONDITION} while a member of the cluster lacks the feature. A keyspace without members has every feature. */
-    default CompletableFuture<Void> requireFeature(ClusterFeature feature) {
+    default CompletableFuture<Void> checkFeature(ClusterFeature feature) {
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Checks a feature before its data is written, and stores its data format, so that earlier versions refuse the data. */
+    default CompletableFuture<Void> requireFeature(ClusterFeature feature) {
+        return checkFeature(feature);
     }
 
     /** Returns the compatibility level in this node's state. A keyspace without members has the newest. */

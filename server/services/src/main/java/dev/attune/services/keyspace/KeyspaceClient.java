@@ -40,7 +40,7 @@ public final class KeyspaceClient {
         return keyspace.watch(spec, sink);
     }
 
-    /** Fails with {@code FAILED_PRECONDITION} while a member of the cluster lacks the feature. */
+    /** Fails with {@code FAILED_PRECONDITION} while a member of the cluster lacks the feature. See {@link Keyspace#requireFeature}. */
     public void requireFeature(ClusterFeature feature) {
         Futures.await(keyspace.requireFeature(feature));
     }
@@ -50,7 +50,7 @@ public final class KeyspaceClient {
         return keyspace.compatibilityLevel();
     }
 
-    /** Returns whether every member of the cluster has the feature. */
+    /** Returns whether every member of the cluster has the feature. If so, the feature counts as used. */
     public boolean supports(ClusterFeature feature) {
         try {
             requireFeature(feature);

@@ -119,8 +119,8 @@ final class DryRunKeyspace implements Keyspace {
     }
 
     @Override
-    public CompletableFuture<Void> requireFeature(ClusterFeature feature) {
-        return store.requireFeature(feature);
+    public CompletableFuture<Void> checkFeature(ClusterFeature feature) {
+        return store.checkFeature(feature);
     }
 
     @Override

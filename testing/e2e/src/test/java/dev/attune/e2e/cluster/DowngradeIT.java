@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,10 +93,7 @@ final class DowngradeIT {
         awaitValues(aborted, "1/2", "1/2");
         checkRecords();
 
-        node.stop();
-        node.useRelease(null);
-        node.start();
-        node.awaitReady(TIMEOUT);
+        restartAs(null);
         checkRecords();
     }
 
@@ -104,13 +102,46 @@ final class DowngradeIT {
         UnfinishedWork work = new UnfinishedWork(cli);
         work.create();
 
-        node.stop();
-        node.useRelease(earlier);
-        node.start();
-        node.awaitReady(TIMEOUT);
+        restartAs(earlier);
 
         work.finish();
         assertThat(Files.readString(node.log())).doesNotContain("level=ERROR");
+    }
+
+    @Test
+    void protectionOfAClusterThatHasRunTheEarlierVersion_continues() throws Exception {
+        restartAs(earlier);
+        restartAs(null);
+        cli.ok("size=1\n", "put", file("safe"));
+        run("environment protect safe");
+
+        restartAs(earlier);
+
+        assertThat(run("environment rules safe")).contains("protection");
+        assertThat(Files.readString(node.log())).doesNotContain("level=ERROR");
+    }
+
+    @Test
+    void protectionOfAnyOtherCluster_isRefusedByEarlierVersions() throws Exception {
+        cli.ok("size=1\n", "put", file("safe"));
+        run("environment protect safe");
+        run("environment protect safe --off");
+        node.stop();
+
+        List<Path> libraries = EarlierVersions.listLibraries();
+        node.useRelease(libraries.get(Math.max(0, libraries.size() - 2)));
+        node.start();
+
+        node.awaitExit(TIMEOUT);
+        assertThat(Files.readString(node.log())).contains("is in data format 7");
+    }
+
+    /** @param release null for this version */
+    private void restartAs(@Nullable Path release) throws Exception {
+        node.stop();
+        node.useRelease(release);
+        node.start();
+        node.awaitReady(TIMEOUT);
     }
 
     /** Stops after the first of two instances, and then merges a write of another key into the rollout. */

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.signals;
 
+import dev.attune.services.notify.event.LogExcerpts;
 import dev.attune.config.record.Excerpts;
 import dev.attune.health.bake.TrafficLog;
 import dev.attune.health.guards.GuardMetrics;
@@ -334,7 +335,7 @@ final class AppSignals {
         LogTemplate template = templates.find(error.template());
         if (template == null) return error;
         return new NewError(
-                error.template() + " (" + Excerpts.truncate(template.text(), TEMPLATE_EXCERPT_LENGTH) + ")",
+                LogExcerpts.quote(error.template(), Excerpts.truncate(template.text(), TEMPLATE_EXCERPT_LENGTH)),
                 error.canaryLines(),
                 error.canaryInstances(),
                 error.canaryMinutes(),

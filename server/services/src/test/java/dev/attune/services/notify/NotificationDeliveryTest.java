@@ -8,6 +8,7 @@ import dev.attune.access.Principal;
 import dev.attune.api.notify.ChannelRequest;
 import dev.attune.api.notify.DeliveryResponse;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.harness.rest.RecordingReceiver;
 import dev.attune.http.Json;
@@ -26,6 +27,7 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.auth.Callers;
+import dev.attune.services.bake.HarmReport;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -37,6 +39,7 @@ import dev.attune.services.notify.delivery.NotificationLoop;
 import dev.attune.services.notify.delivery.NotificationLoop.Dependencies;
 import dev.attune.services.notify.delivery.NotificationMetrics;
 import dev.attune.services.notify.delivery.NotificationSender;
+import dev.attune.services.notify.event.LogExcerpts;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.notify.event.TuningAlert;
 import dev.attune.services.publish.FileServices;
@@ -45,6 +48,7 @@ import dev.attune.services.publish.WriteOptions;
 import dev.attune.services.secrets.SecretKeys;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.store.Command;
+import dev.attune.tuning.bake.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -449,6 +453,53 @@ final class NotificationDeliveryTest {
 
         runUntil(100, () -> log().stream()
                 .anyMatch(each -> each.channel().equals("chat") && each.state().equals("delivered")));
+    }
+
+    @Test
+    void harmToManyApplications_reachesAWebhookWhole_andAChatFiveTimes() {
+        other.respond(200, "ok");
+        service.saveChannel(ADMIN, "prod", "chat", new ChannelRequest("slack", other.origin(), null, null, null));
+        for (HarmReport.State state : List.of(HarmReport.State.WORSE, HarmReport.State.RECOVERED))
+            for (int i = 0; i < 20; i++) reportHarm("app" + i, state, 7);
+        reportHarm("another", HarmReport.State.WORSE, 8);
+        runUntil(
+                100,
+                () -> receiver.bodies().size() == 41
+                        && String.join("", other.bodies()).contains("prod/another"));
+
+        assertThat(other.bodies()).hasSize(11);
+        assertThat(other.bodies())
+                .filteredOn(each -> each.contains("further applications"))
+                .hasSize(2)
+                .allMatch(each -> each.contains("prod/app4 "));
+
+        millis.addAndGet(Duration.ofMinutes(11).toMillis());
+        reportHarm("later", HarmReport.State.WORSE, 7);
+        runUntil(100, () -> String.join("", other.bodies()).contains("prod/later"));
+    }
+
+    private void reportHarm(String application, HarmReport.State state, long write) {
+        var suspect = new HarmReport.Suspect(write, 1, "ada", List.of("size"), 0, "", true, "");
+        var report = new HarmReport(
+                "prod", application, state, Harm.ofDeaths(2, 2, true), 1, List.of(suspect), "", List.of(), true);
+        write(Operation.Put.of(HarmReport.key(new InstanceScope("prod", application)), Records.write(report)));
+    }
+
+    @Test
+    void logText_isLeftOut() {
+        String start = "new error on canaries only: template ";
+        String quoted = start + LogExcerpts.quote("ee43a1b2c3d4", "No webhook (of ann), 2 lines of\nbob");
+        alert(quoted + ", 12 lines. If that is intended (or not), repeat it");
+        alert(start + "ee43a1b2c3d4 (No webhook of ann, and truncated");
+        alert("A new template (blue)");
+
+        runUntil(100, () -> receiver.bodies().size() == 3);
+
+        assertThat(messages(receiver))
+                .containsExactly(
+                        start + "ee43a1b2c3d4, 12 lines. If that is intended (or not), repeat it",
+                        start + "ee43a1b2c3d4",
+                        "A new template (blue)");
     }
 
     @Test

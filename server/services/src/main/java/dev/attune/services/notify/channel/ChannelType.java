@@ -38,6 +38,11 @@ public enum ChannelType {
         return intervalMillis;
     }
 
+    /** Returns whether people read the messages. */
+    public boolean isChat() {
+        return this != WEBHOOK && this != SPRING_CLOUD_BUS;
+    }
+
     /** Returns whether the receiver can verify a signature. */
     public boolean signs() {
         return signs;

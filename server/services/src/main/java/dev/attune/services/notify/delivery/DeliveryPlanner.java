@@ -33,6 +33,7 @@ final class DeliveryPlanner {
     private static final int DELIVERY_BYTES_MAX = 4080 << 10;
 
     private final KeyspaceClient keys;
+    private final ChatFloodLimiter limiter;
     private final List<Subscription> subscriptions;
     // Events times channels can exceed the heap, so the deliveries of an event are encoded when they are written.
     private final Deque<Supplier<List<Operation.Put>>> deliveries = new ArrayDeque<>();
@@ -43,8 +44,9 @@ final class DeliveryPlanner {
     /** A channel gets only the events after its creation. */
     private record Subscription(Channel channel, long createRevision) {}
 
-    DeliveryPlanner(KeyspaceClient keys, List<KeyValue> channels) {
+    DeliveryPlanner(KeyspaceClient keys, List<KeyValue> channels, ChatFloodLimiter limiter) {
         this.keys = keys;
+        this.limiter = limiter;
         this.subscriptions = channels.stream()
                 .map(stored -> new Subscription(Records.read(stored.value(), Channel.class), stored.createRevision()))
                 .toList();
@@ -61,10 +63,7 @@ final class DeliveryPlanner {
                 .map(Subscription::channel)
                 .toList();
         if (channels.isEmpty()) return;
-        complete(occurrence)
-                .ifPresent(each -> deliveries.add(() -> channels.stream()
-                        .map(channel -> toWrite(NotificationDelivery.to(channel, each), revision))
-                        .toList()));
+        complete(occurrence).ifPresent(each -> queue(each, channels, revision));
     }
 
     /** Reports to each channel that the events up to a revision are unknown. */
@@ -136,6 +135,16 @@ final class DeliveryPlanner {
         return keys.one(key, ReadLevel.STALE)
                 .map(each -> Long.parseLong(each.value().toUtf8()))
                 .orElse(-1L);
+    }
+
+    private void queue(Notification notification, List<Channel> channels, long revision) {
+        List<Map.Entry<Channel, Notification>> admitted = new ArrayList<>();
+        for (Channel each : channels)
+            limiter.admit(each, notification).ifPresent(own -> admitted.add(Map.entry(each, own)));
+        if (admitted.isEmpty()) return;
+        deliveries.add(() -> admitted.stream()
+                .map(each -> toWrite(NotificationDelivery.to(each.getKey(), each.getValue()), revision))
+                .toList());
     }
 
     private void queue(NotificationDelivery delivery, long revision) {

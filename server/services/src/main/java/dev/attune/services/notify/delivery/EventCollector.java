@@ -35,6 +35,7 @@ final class EventCollector {
     private final Clock clock;
 
     private final MemoryBudget memory;
+    private final ChatFloodLimiter limiter = new ChatFloodLimiter();
     private @Nullable EventFeed feed;
     // The revision at which the cursor was last written. Another value in the store means that another leader moved it.
     private long cursorRevision;
@@ -76,7 +77,9 @@ final class EventCollector {
                 * batch.revisions().stream().mapToLong(WatchEvents::bytes).sum());
         try (held) {
             DeliveryPlanner planner = plan(
-                    new DeliveryPlanner(keys, keys.range(NotificationKeys.CHANNELS, ReadLevel.STALE)), batch, position);
+                    new DeliveryPlanner(keys, keys.range(NotificationKeys.CHANNELS, ReadLevel.STALE), limiter),
+                    batch,
+                    position);
             if (planner.hasWrites() || gap) write(planner, position);
             else checkpoint(position);
         } catch (RuntimeException e) {
@@ -122,7 +125,7 @@ final class EventCollector {
     /** Moves the cursor past revisions without events, so that it stays ahead of compaction. An idle cluster writes nothing. */
     private void checkpoint(long position) {
         boolean due = Math.abs(clock.millis() - checkpointMillis) >= CHECKPOINT_MILLIS;
-        if (due && position > cursorRevision) write(new DeliveryPlanner(keys, List.of()), position);
+        if (due && position > cursorRevision) write(new DeliveryPlanner(keys, List.of(), limiter), position);
     }
 
     private void write(DeliveryPlanner planner, long position) {

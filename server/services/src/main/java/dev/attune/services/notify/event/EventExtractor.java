@@ -169,7 +169,12 @@ public final class EventExtractor {
         else if (unscheduled
                 && change.state() == ChangeState.APPROVED
                 && !change.note().isEmpty())
-            addChange(EventType.SCHEDULE_FAILED, environment, change, "was not released as scheduled", change.note());
+            addChange(
+                    EventType.SCHEDULE_FAILED,
+                    environment,
+                    change,
+                    "was not released as scheduled",
+                    RolloutReasons.withoutInstanceText(change.note()));
     }
 
     private void addChange(EventType type, String environment, Change change, String outcome, String message) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One event, as it is stored and as a generic webhook receives it. It never contains the content of a file.
+ * One event, as it is stored and as a generic webhook receives it. It never contains the content of a file or a log.
  *
  * @param id the same for each retry, so that a receiver can ignore duplicates
  * @param type the word of an {@link EventType}, {@value #TEST} or {@value #EVENTS_LOST}
@@ -119,7 +119,7 @@ public record Notification(
     }
 
     private static String sanitize(String text) {
-        String masked = SECRET.matcher(text).replaceAll(SecretSyntax.MASK);
+        String masked = SECRET.matcher(LogExcerpts.remove(text)).replaceAll(SecretSyntax.MASK);
         return masked.codePointCount(0, masked.length()) <= TEXT_MAX
                 ? masked
                 : masked.substring(0, masked.offsetByCodePoints(0, TEXT_MAX - 1)) + "…";

@@ -30,7 +30,7 @@ final class AttuneExport implements SourceSystem.Reader {
         String settingsPath = findSettings(source);
         FolderManifest manifest = settingsPath == null
                 ? FolderManifest.EMPTY
-                : FolderManifest.parse(settingsPath, source.text(settingsPath));
+                : readManifest(settingsPath, source.text(settingsPath), builder);
         var layout = new FolderLayout(
                 source.files().keySet(),
                 settingsPath == null ? null : settingsPath.substring(0, settingsPath.length() - SETTINGS.length()));
@@ -84,7 +84,7 @@ final class AttuneExport implements SourceSystem.Reader {
     static ImportedEnvironment readApplication(ImportOptions options, SourceFiles source, String application) {
         var builder = new EnvironmentBuilder(options, source);
         byte[] settings = source.files().remove(SETTINGS);
-        FolderManifest manifest = settings == null ? FolderManifest.EMPTY : FolderManifest.parse(SETTINGS, settings);
+        FolderManifest manifest = settings == null ? FolderManifest.EMPTY : readManifest(SETTINGS, settings, builder);
         source.files().forEach((path, content) -> {
             if (FolderLayout.isInHiddenFolder(path)) builder.skip(path, HIDDEN);
             else if (path.startsWith(".git")) builder.skip(path, "belongs to git");
@@ -95,6 +95,13 @@ final class AttuneExport implements SourceSystem.Reader {
                         content);
         });
         return finish(builder, manifest, application);
+    }
+
+    private static FolderManifest readManifest(String path, byte[] content, EnvironmentBuilder builder) {
+        FolderManifest manifest = FolderManifest.parse(path, content);
+        if (FolderManifest.isBlank(content))
+            builder.note(path + " is empty, so it changes no settings. If that is intended, write {} into it.");
+        return manifest;
     }
 
     private static ImportedEnvironment finish(

@@ -67,9 +67,8 @@ public record FolderManifest(
     /** Parses the file, which may have comments. Throws {@link IllegalArgumentException} with the position or the field. */
     static FolderManifest parse(String path, byte[] content) {
         try {
-            Bytes bytes = Bytes.wrap(content);
-            if (Documents.decode(bytes).isBlank()) return EMPTY;
-            JsonNode json = Documents.tree(AttuneExport.SETTINGS, bytes);
+            if (isBlank(content)) return EMPTY;
+            JsonNode json = Documents.tree(AttuneExport.SETTINGS, Bytes.wrap(content));
             if (json.path("form").asInt(1) > 1)
                 throw new IllegalArgumentException(
                         path + ": written by a newer version of Attune (expected: import it with that version)");
@@ -79,6 +78,10 @@ public record FolderManifest(
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(path + ": " + describe(e), e);
         }
+    }
+
+    static boolean isBlank(byte[] content) {
+        return Documents.decode(Bytes.wrap(content)).isBlank();
     }
 
     private static String describe(JsonProcessingException failure) {

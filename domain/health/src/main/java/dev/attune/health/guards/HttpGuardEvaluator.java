@@ -434,6 +434,6 @@ record HttpGuardEvaluator(
                 Double.NaN,
                 baseline.isEmpty()
                         ? "there is no baseline, and too few requests are known from before or after the change"
-                        : "there are too few requests to compare");
+                        : "there are too few requests to compare, not counting health probes");
     }
 }

@@ -73,7 +73,12 @@ final class StageSequence {
         if (input.elapsedMillis() < stage.minimumMillis() || isCanaryAway()) return Optional.empty();
         boolean passed = verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED;
         if (!stage.judged() || passed) return Optional.of(enterNext());
-        return overdue ? Optional.of(leaveUndecided("no verdict on stage " + number + " in time")) : Optional.empty();
+        if (!overdue) return Optional.empty();
+        String cause = verdict != null && verdict.step() == record.step() ? verdict.reason() : "";
+        return Optional.of(leaveUndecided(
+                cause.isEmpty()
+                        ? "no verdict on stage " + number + " in time"
+                        : "no verdict on stage " + number + " in time: " + cause));
     }
 
     /** The verdict covers the time of the stage too, so that it can end at once without traffic. A key that needs a restart holds nothing up. */

@@ -169,7 +169,7 @@ final class ProgressiveTest {
 
         scene.elapsed(1_070);
         assertThat(scene.record().paused()).isTrue();
-        assertThat(scene.record().reason()).isEqualTo("no verdict on stage 2 in time");
+        assertThat(scene.record().reason()).isEqualTo("no verdict on stage 2 in time: p99 3 times the baseline's");
 
         scene.elapsed(0).command(RolloutControl.Kind.PROMOTE);
         assertThat(scene.record().phase()).isEqualTo(Phase.DO_COMMIT);

@@ -159,7 +159,10 @@ final class CommandInputTest extends SharedNodeFixture {
         assertThat(exits(2, "apply deep deep")).contains("attune.json");
 
         write("deep/attune.json", "{}");
-        assertThat(ok("apply deep deep")).contains("web/east/conf.d/s.conf");
+        assertThat(ok("apply deep deep")).contains("web/east/conf.d/s.conf").doesNotContain("is empty");
+
+        write("deep/attune.json", "");
+        assertThat(ok("apply deep deep")).contains("attune.json is empty");
     }
 
     @Test

@@ -14,6 +14,14 @@ public record Finding(Severity severity, String code, String subject, String wha
     /** The code of an application that is worse since a write. That has lasted when it is found, and it never makes the doctor fail. */
     public static final String HARM = "worse-after-write";
 
+    /** The code of instances that use a secret that their token may not read. */
+    public static final String SECRET_DENIED = "secret-denied";
+
+    /** Returns whether problems with this code leave the doctor's exit code alone at every compatibility level. */
+    public static boolean neverFailsDoctor(String code) {
+        return code.equals(HARM) || code.equals(SECRET_DENIED);
+    }
+
     public static Finding problem(String code, String subject, String what, String next) {
         return new Finding(Severity.PROBLEM, code, subject, what, next);
     }

@@ -392,6 +392,7 @@ public final class AttuneNode implements AutoCloseable {
                 .mount(table);
         SubscriptionService subscriptions =
                 ServiceWiring.mountSubscriptions(table, core, secrets, instances, voters, files.reader(), clock);
+        problems.addSubscriptions(subscriptions);
         SessionServices.Fleet fleet = new SessionServices.Fleet(
                 instances,
                 instanceWiring.detectCrashes(voters, problems::areHandshakesFailing, clock),

@@ -5,10 +5,12 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.services.subscribe.DeniedSecrets;
 import dev.attune.services.subscribe.EffectiveFiles;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.services.subscribe.SubscriptionSink;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,5 +41,11 @@ record GatedSubscriptions(SubscriptionService delegate, Supplier<Optional<String
     public <T> CompletableFuture<T> effective(
             Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode) {
         return delegate.effective(caller, instance, encode);
+    }
+
+    @Override
+    public CompletableFuture<DeniedSecrets> findDeniedSecrets(
+            Principal caller, InstanceSpec instance, Set<String> files) {
+        return delegate.findDeniedSecrets(caller, instance, files);
     }
 }

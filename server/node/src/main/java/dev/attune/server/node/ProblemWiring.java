@@ -6,6 +6,7 @@ import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenProblems;
 import dev.attune.services.bake.OpenHarm;
 import dev.attune.services.changes.HeldSchedules;
+import dev.attune.services.instances.DeniedSecretMonitor;
 import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.LaggingInstances;
 import dev.attune.services.instances.OverdueRestarts;
@@ -18,6 +19,7 @@ import dev.attune.services.problems.ProblemRoutes;
 import dev.attune.services.problems.ProblemService;
 import dev.attune.services.problems.ProblemSources;
 import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.transport.PeerTransport;
 import dev.attune.workflows.apply.FailingSources;
 import java.time.Clock;
@@ -79,6 +81,13 @@ final class ProblemWiring {
         shared.add("rollouts", rollouts.createProblemSource());
         shared.add("guards", rollouts.createGuardProblemSource());
         local.add("instances", new LaggingInstances(instances, rollouts::readTargets));
+    }
+
+    /** Adds and starts the source that reads the files of the connected instances. */
+    void addSubscriptions(SubscriptionService subscriptions) {
+        DeniedSecretMonitor secrets = new DeniedSecretMonitor(instances, subscriptions, core.keyspace());
+        local.add("secrets", secrets);
+        new LeaderTasks(core.threads(), () -> true).every(ROUND_SECONDS, "denied-secrets", secrets::runRound);
     }
 
     ProblemMonitor monitor() {

@@ -209,6 +209,40 @@ final class ProblemListTest {
     }
 
     @Test
+    void secretThatAnInstanceUses_butMayNotRead_isNamedWithItsGrant() throws Exception {
+        write("denied/apps/shared/files/credentials.properties", "password={secret}hunter2\nunused={secret}other");
+        write("denied/apps/shared/files/kafka.properties", "attune.import=credentials.properties");
+        for (String file : List.of("credentials", "kafka"))
+            call("PUT", "envs/denied/apps/shared/files/" + file + ".properties/settings", "{'public': true}");
+        write("denied/apps/orders/files/a.properties", "attune.import=shared/kafka.properties\nsize=1");
+        try (AttuneClient lacking = connect(createSecretReader("kafka"));
+                AttuneClient granted = connect(createSecretReader("credentials"))) {
+            lacking.config(InstanceSpec.of("i1", "denied", "orders")).markUsed(List.of("size"));
+            granted.config(InstanceSpec.of("i2", "denied", "orders")).markUsed(List.of("password"));
+            lacking.config(InstanceSpec.of("i3", "denied", "orders")).markUsed(List.of("password"));
+
+            awaitList("denied/", "problem secret-denied");
+
+            JsonNode problem = read(admin, "denied/").get(0);
+            assertThat(problem.get("what").asText()).contains("such as i3, use", "token kafka may not read: password.");
+            assertThat(problem.get("next").asText()).endsWith(": denied/shared/credentials.properties:read-secret");
+            assertThat(problem.get("failsDoctor").asBoolean()).isFalse();
+
+            write("denied/apps/shared/files/credentials.properties", "other=1");
+            awaitList("denied/");
+        }
+    }
+
+    private JsonNode createSecretReader(String file) throws Exception {
+        String secrets = "{'environment': 'denied', 'application': 'shared', 'file': '" + file
+                + ".properties', 'verbs': ['read-secret']}";
+        return call(
+                "POST",
+                "tokens",
+                "{'name': '" + file + "', " + grant("denied", "orders").replace("}]", "}, " + secrets + "]") + "}");
+    }
+
+    @Test
     void invalidSource_namesItsFile_butNoOtherText() throws Exception {
         call("POST", "envs/named/sources/a/status", "{'result': 'invalid', 'file': 'orders/a.yaml'}");
         call("POST", "envs/named/sources/b/status", "{'result': 'invalid', 'file': 'password: hunter2'}");

@@ -83,6 +83,9 @@ public final class Instances implements InstanceRegistry {
     /** Consecutive instances. {@code next} is null after the last ones. */
     record Slice(List<InstanceRecord> records, @Nullable Cursor next) {}
 
+    /** An instance with the caller and the parameters of its subscription. */
+    record Subscribed(Principal caller, InstanceSpec spec, InstanceRecord record) {}
+
     private record Application(InstanceScope scope, NavigableMap<Long, Live> connections) {}
 
     public Instances(String node, Clock clock, MemoryBudget memory) {
@@ -134,18 +137,16 @@ public final class Instances implements InstanceRegistry {
                 votes,
                 Map.of(),
                 follower);
-        Live live = register(
-                new InstanceScope(spec.environment(), spec.application()),
-                record,
-                new TokenUse(spec.environment(), spec.application(), caller.tokenId(), caller.name(), follower));
+        Live live = register(new InstanceScope(spec.environment(), spec.application()), record, caller, spec);
         live.publish(Change.JOINED);
         return live;
     }
 
-    private synchronized Live register(InstanceScope scope, InstanceRecord record, TokenUse use) {
+    private synchronized Live register(
+            InstanceScope scope, InstanceRecord record, Principal caller, InstanceSpec spec) {
         Application application =
                 applications.computeIfAbsent(scope.toPrefix(), absent -> new Application(scope, new TreeMap<>()));
-        Live live = new Live(application, ++lastConnection, record, use);
+        Live live = new Live(application, ++lastConnection, record, caller, spec);
         application.connections.put(live.connection, live);
         connected++;
         return live;
@@ -179,6 +180,14 @@ public final class Instances implements InstanceRegistry {
 
     public List<InstanceRecord> listRecords() {
         return listAll().stream().map(each -> each.record).toList();
+    }
+
+    /** Returns the instances that have reported which keys they read. */
+    List<Subscribed> listKeyReaders() {
+        return listAll().stream()
+                .filter(each -> !each.record.readKeys().isEmpty())
+                .map(each -> new Subscribed(each.caller, each.spec, each.record))
+                .toList();
     }
 
     /** Returns the number of instances on this node. */
@@ -266,13 +275,18 @@ public final class Instances implements InstanceRegistry {
     private final class Live implements Entry {
         private final Application application;
         private final long connection;
+        private final Principal caller;
+        private final InstanceSpec spec;
         private final TokenUse use;
         private volatile InstanceRecord record;
         private volatile LongPredicate responder = any -> false;
         private boolean gone;
 
-        Live(Application application, long connection, InstanceRecord record, TokenUse use) {
-            this.use = use;
+        Live(Application application, long connection, InstanceRecord record, Principal caller, InstanceSpec spec) {
+            this.caller = caller;
+            this.spec = spec;
+            this.use = new TokenUse(
+                    spec.environment(), spec.application(), caller.tokenId(), caller.name(), record.follower());
             this.application = application;
             this.connection = connection;
             this.record = record;

@@ -33,14 +33,14 @@ public final class ProblemService {
             OpenProblem problem = each.problem();
             Finding finding = problem.finding();
             String since = ApiValues.time(each.sinceMillis());
+            boolean mayFail = !Finding.neverFailsDoctor(finding.code());
             if (problem.scope().isVisibleTo(caller))
-                entries.add(ProblemList.Entry.of(
-                                finding, since, !problem.isHarm() && (allCount || problem.countsAtEveryLevel()))
+                entries.add(ProblemList.Entry.of(finding, since, mayFail && (allCount || problem.countsAtEveryLevel()))
                         .withScope(
                                 problem.scope().environment(), problem.scope().applications()));
             // This caller can read the code in the metrics, and may be following its alert.
             else if (includesNodes && finding.severity() == Finding.Severity.PROBLEM && hiddenCodes.add(finding.code()))
-                entries.add(ProblemList.Entry.of(describeHidden(finding.code()), since, !problem.isHarm() && allCount));
+                entries.add(ProblemList.Entry.of(describeHidden(finding.code()), since, mayFail && allCount));
         }
         return new ProblemList(includesNodes, entries);
     }

@@ -3,12 +3,14 @@ package dev.attune.services.secrets;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -59,6 +61,22 @@ public final class SecretAccess implements Predicate<MatchResult> {
         return or(each -> each.group(2).equals(file.application())
                 && permissions.allows(Verb.READ_SECRET, file)
                 && locate(file.application()).others.find(each).isEmpty());
+    }
+
+    /** Returns the grants that the caller lacks for the secrets in a value, as the CLI takes them. */
+    public List<String> listMissingGrants(String value) {
+        if (!value.contains(SecretSyntax.ENCRYPTED_START)) return List.of();
+        return SecretSyntax.ENCRYPTED
+                .matcher(value)
+                .results()
+                .filter(each -> isName(each.group(2)) && !test(each))
+                .map(each -> environment + "/" + each.group(2) + "/"
+                        + locate(each.group(2))
+                                .others
+                                .find(each)
+                                .map(Coordinate::file)
+                                .orElse("*") + ":read-secret")
+                .toList();
     }
 
     /** An altered value can name any application. */

@@ -226,6 +226,28 @@ public final class SharedSubscriptions implements SubscriptionService {
                 .whenComplete((done, failure) -> held.close());
     }
 
+    @Override
+    public CompletableFuture<DeniedSecrets> findDeniedSecrets(
+            Principal caller, InstanceSpec instance, Set<String> files) {
+        caller.requireReadable(instance.environment(), instance.application(), files);
+        ViewKey view = new ViewKey(Lookup.order(instance.cluster(), instance.dataCentre()), files);
+        Reservation held = memory.responses().reservation();
+        return admit(instance, held)
+                .thenCompose(reserved ->
+                        createCountedReader(instance, held, reserved).loadAtLeast(0))
+                .thenCompose(read -> build(read, () -> {
+                    ApplicationState state = ImpactAnalyzer.state(instance.application(), read, cache);
+                    List<String> names =
+                            state.names().stream().filter(view::sees).toList();
+                    Contents contents = state.contents(view, state.selection(instance));
+                    return new DeniedSecrets(
+                            read.revision(),
+                            read.applications(),
+                            DeniedSecrets.findGrants(instance, names, contents, createAccess(caller, instance)));
+                }))
+                .whenComplete((done, failure) -> held.close());
+    }
+
     /** Runs work on the files that were read, and repeats it as large work if they expand too much for a shared thread. */
     private <T> CompletableFuture<T> build(ApplicationReader.Result read, Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, cache.executorFor(read.parsedBytes(), workers))

@@ -52,6 +52,16 @@ public interface SubscriptionService {
             Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode);
 
     /**
+     * Finds the keys of an instance whose secrets the caller may not read, in this node's state.
+     *
+     * @param files names of interest; empty for every file of the application
+     */
+    default CompletableFuture<DeniedSecrets> findDeniedSecrets(
+            Principal caller, InstanceSpec instance, Set<String> files) {
+        return CompletableFuture.completedFuture(DeniedSecrets.NONE);
+    }
+
+    /**
      * The parameters of a subscription.
      *
      * @param files names of interest; empty for every file of the application

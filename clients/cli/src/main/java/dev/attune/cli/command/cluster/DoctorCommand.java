@@ -60,17 +60,22 @@ final class DoctorCommand extends BaseCommand {
     }
 
     private static String describeHealth(List<ProblemList.Entry> findings) {
-        return findings.stream().anyMatch(DoctorCommand::isHarm)
-                ? "The cluster works, but an application is worse since a write.\n"
+        List<String> codes = findings.stream().map(DoctorCommand::readCode).toList();
+        if (codes.contains(Finding.HARM)) return "The cluster works, but an application is worse since a write.\n";
+        return codes.stream().anyMatch(Finding::neverFailsDoctor)
+                ? "The cluster works, but an application has a problem.\n"
                 : "The cluster is healthy.\n";
     }
 
-    private static boolean isHarm(ProblemList.Entry finding) {
-        return finding.code().equals(Finding.HARM) || finding.subject().equals(Finding.HARM);
+    /** A finding whose details the caller may not see has its code as its subject. */
+    private static String readCode(ProblemList.Entry finding) {
+        return finding.code().equals("restricted") ? finding.subject() : finding.code();
     }
 
     private static boolean isWarning(ProblemList.Entry finding) {
-        return !finding.failsDoctor() && !isHarm(finding) && finding.severity().equals(Finding.Severity.PROBLEM.word());
+        return !finding.failsDoctor()
+                && !Finding.neverFailsDoctor(readCode(finding))
+                && finding.severity().equals(Finding.Severity.PROBLEM.word());
     }
 
     /** Adjacent findings share their remedy. Of many expiring tokens, only the first are named. */

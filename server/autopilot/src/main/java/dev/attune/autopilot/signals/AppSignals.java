@@ -1,6 +1,5 @@
 package dev.attune.autopilot.signals;
 
-import dev.attune.services.notify.event.LogExcerpts;
 import dev.attune.config.record.Excerpts;
 import dev.attune.health.bake.TrafficLog;
 import dev.attune.health.guards.GuardMetrics;
@@ -9,6 +8,7 @@ import dev.attune.health.verdict.NewErrors;
 import dev.attune.health.verdict.StageEvidence.NewError;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
+import dev.attune.services.notify.event.LogExcerpts;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.Eviction;
 import dev.attune.signals.series.RequestMetric;

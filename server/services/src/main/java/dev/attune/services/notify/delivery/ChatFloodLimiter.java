@@ -25,7 +25,7 @@ final class ChatFloodLimiter {
     private static final Set<String> TYPES =
             Set.of(EventType.HARM.word(), EventType.INSTANCES_DIED.word(), EventType.PROBLEM.word());
     private static final String NOTICE =
-            "This channel gets no such message about further applications. To see all, run: attune cluster doctor. ";
+            "This channel gets no such message about further applications. To list those with a problem, run: attune cluster doctor. ";
 
     // The oldest is first.
     private final Map<Alarm, Announced> announced = new LinkedHashMap<>();

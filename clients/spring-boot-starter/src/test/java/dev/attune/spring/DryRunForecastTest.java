@@ -547,7 +547,7 @@ final class DryRunForecastTest {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnProperty("spring.cache.enabled")
+    @ConditionalOnProperty("spring.messages.enabled")
     static class FeatureWithMetadata {}
 
     @Configuration(proxyBeanMethods = false)
@@ -591,7 +591,7 @@ final class DryRunForecastTest {
         try (var context = Started.app(server, "features", Features.class)) {
             String text =
                     """
-                    spring.cache: {enabled: true, redis: {ttl: 1s, key-prefix: a}}
+                    spring.messages: {enabled: true, ttl: 1s, cache-duration: 1s}
                     opaque: {enabled: true, anything: 1}
                     sse: {enabled: true, route: /a}
                     mail: {enabled: true, host: h, port: 1, signing.secret: s, postage: 1}
@@ -600,7 +600,7 @@ final class DryRunForecastTest {
             assertThat(describe(vote))
                     .filteredOn(each -> !each.endsWith("restart_required"))
                     .containsExactlyInAnyOrder(
-                            "spring.cache.redis.ttl not_read! ", "sse.route not_read! ", "mail.postage not_read! ");
+                            "spring.messages.ttl not_read! ", "sse.route not_read! ", "mail.postage not_read! ");
             assertThat(context.isRunning()).isTrue();
         }
     }

@@ -48,7 +48,7 @@ public final class HealthCheck implements RestartCheck {
     public String describeHealth() {
         List<String> probed = probes.listRegular();
         try {
-            HealthReport report = HealthReport.read(context, probes, indicatorTimeout);
+            HealthReport report = HealthReport.read(context, indicatorTimeout);
             return new HealthBaseline(true, List.copyOf(report.down().keySet()), report.unresponsive(), probed)
                     .format();
         } catch (InterruptedException e) {
@@ -63,7 +63,7 @@ public final class HealthCheck implements RestartCheck {
         long begun = System.nanoTime();
         while (true) {
             // An indicator that was barely in time before must not fail the restart by chance.
-            HealthReport report = HealthReport.read(context, probes, indicatorTimeout.multipliedBy(2));
+            HealthReport report = HealthReport.read(context, indicatorTimeout.multipliedBy(2));
             lastDown = List.copyOf(report.down().keySet());
             Duration waited = Duration.ofNanos(System.nanoTime() - begun);
             String worse = report.down().keySet().stream()

@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
@@ -30,6 +31,7 @@ import org.springframework.util.ReflectionUtils;
  */
 record HealthReport(NavigableMap<String, String> down, List<String> unresponsive, String unready) {
     private static final String ENDPOINT = "healthEndpoint";
+    private static final String GROUPS = "healthEndpointGroups";
     private static final String READINESS_STATE = "readinessState";
     private static final String READINESS_GROUP = "readiness";
     private static final List<String> REGISTRIES =
@@ -41,10 +43,9 @@ record HealthReport(NavigableMap<String, String> down, List<String> unresponsive
     }
 
     /** Runs each health indicator on its own thread, so that one that hangs hides no other. Without Actuator, reads only the readiness state. */
-    static HealthReport read(ApplicationContext context, ProbeLog probes, Duration timeout)
-            throws InterruptedException {
+    static HealthReport read(ApplicationContext context, Duration timeout) throws InterruptedException {
         Map<String, Future<Map<String, String>>> results = new TreeMap<>();
-        for (String name : listIndicators(context)) results.put(name, startReading(context, probes, name));
+        for (String name : listIndicators(context)) results.put(name, startReading(context, name));
         long deadline = System.nanoTime() + timeout.toNanos();
         NavigableMap<String, String> down = new TreeMap<>();
         NavigableMap<String, String> unready = new TreeMap<>();
@@ -64,11 +65,30 @@ record HealthReport(NavigableMap<String, String> down, List<String> unresponsive
             }
         }
         down.remove(READINESS_STATE);
+        if (refusesTraffic(context)) unready.put(READINESS_STATE, "its readiness state is REFUSING_TRAFFIC");
+        return new HealthReport(down, List.copyOf(unresponsive), String.join("; ", unready.values()));
+    }
+
+    static boolean refusesTraffic(ApplicationContext context) {
         ApplicationAvailability availability =
                 context.getBeanProvider(ApplicationAvailability.class).getIfUnique();
-        if (availability != null && availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC)
-            unready.put(READINESS_STATE, "its readiness state is REFUSING_TRAFFIC");
-        return new HealthReport(down, List.copyOf(unresponsive), String.join("; ", unready.values()));
+        return availability != null && availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC;
+    }
+
+    static boolean hasReadinessGroup(ApplicationContext context) {
+        return hasActuator(context)
+                && context.containsBean(GROUPS)
+                && LibraryCalls.call(context.getBean(GROUPS), "get", READINESS_GROUP) != null;
+    }
+
+    /** Checks the readiness group on a new thread. The result is whether the HTTP status of its response would pass a probe. */
+    static Future<Boolean> startReadinessProbe(ApplicationContext context) {
+        return startReading(context, READINESS_GROUP, health -> {
+            if (health == null) return false;
+            Object group = LibraryCalls.get(context.getBean(GROUPS), "get", READINESS_GROUP);
+            Object mapper = LibraryCalls.get(group, "getHttpCodeStatusMapper");
+            return (Integer) LibraryCalls.get(mapper, "getStatusCode", LibraryCalls.get(health, "getStatus")) < 400;
+        });
     }
 
     /** Returns the names of the top-level indicators, and of the readiness group. */
@@ -83,14 +103,18 @@ record HealthReport(NavigableMap<String, String> down, List<String> unresponsive
         return names;
     }
 
-    private static Future<Map<String, String>> startReading(ApplicationContext context, ProbeLog probes, String name) {
-        Object endpoint = context.getBean(ENDPOINT);
-        FutureTask<Map<String, String>> task = new FutureTask<>(() -> probes.ignore(() -> {
+    private static Future<Map<String, String>> startReading(ApplicationContext context, String name) {
+        return startReading(context, name, health -> {
             Map<String, String> failing = new TreeMap<>();
-            Object health = LibraryCalls.call(endpoint, "healthForPath", (Object) new String[] {name});
             collect(name.equals(READINESS_GROUP) ? "" : name, health, failing);
             return failing;
-        }));
+        });
+    }
+
+    private static <T> Future<T> startReading(
+            ApplicationContext context, String name, Function<@Nullable Object, T> reader) {
+        FutureTask<T> task = new FutureTask<>(() -> ProbeLog.ignore(() -> reader.apply(
+                LibraryCalls.call(context.getBean(ENDPOINT), "healthForPath", (Object) new String[] {name}))));
         Thread thread = new Thread(task, "attune-health-" + name);
         thread.setDaemon(true);
         thread.start();

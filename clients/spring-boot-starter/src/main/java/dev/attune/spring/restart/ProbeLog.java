@@ -35,9 +35,9 @@ public final class ProbeLog implements BeanPostProcessor {
     // One request can run both indicators, and several load balancers can probe at once.
     private static final long GAP_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long GAP_NANOS_MAX = TimeUnit.SECONDS.toNanos(35);
+    private static final Set<Thread> OWN_READERS = ConcurrentHashMap.newKeySet();
 
     private final LongSupplier nanoTime;
-    private final Set<Thread> ownReaders = ConcurrentHashMap.newKeySet();
     private final Map<String, List<Long>> passes = new TreeMap<>();
 
     public ProbeLog(LongSupplier nanoTime) {
@@ -51,7 +51,7 @@ public final class ProbeLog implements BeanPostProcessor {
             return bean;
         ProxyFactory proxy = new ProxyFactory(bean);
         proxy.addAdvice((MethodInterceptor) call -> {
-            if (METHODS.contains(call.getMethod().getName()) && !ownReaders.contains(Thread.currentThread()))
+            if (METHODS.contains(call.getMethod().getName()) && !OWN_READERS.contains(Thread.currentThread()))
                 recordPass(ACTUATOR);
             return call.proceed();
         });
@@ -77,12 +77,12 @@ public final class ProbeLog implements BeanPostProcessor {
     }
 
     /** Runs a reader of the health that does not count as a probe. */
-    <T> T ignore(Supplier<T> reader) {
-        ownReaders.add(Thread.currentThread());
+    static <T> T ignore(Supplier<T> reader) {
+        OWN_READERS.add(Thread.currentThread());
         try {
             return reader.get();
         } finally {
-            ownReaders.remove(Thread.currentThread());
+            OWN_READERS.remove(Thread.currentThread());
         }
     }
 

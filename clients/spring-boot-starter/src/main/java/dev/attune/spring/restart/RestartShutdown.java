@@ -59,8 +59,9 @@ public final class RestartShutdown implements Runnable {
         }
     }
 
-    private void refuseTraffic() {
-        AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+    /** Publishes the state with this object as its source, by which {@link ReadinessGauge} knows an orderly stop. */
+    void refuseTraffic() {
+        AvailabilityChangeEvent.publish(context, this, ReadinessState.REFUSING_TRAFFIC);
         Duration registryDelay = ServiceRegistrations.deregister(context);
         if (!registryDelay.isZero() && !findSetting("attune.restart.drain").isBound()) drain = registryDelay;
         LOG.info(

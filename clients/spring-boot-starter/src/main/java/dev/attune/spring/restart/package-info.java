@@ -1,4 +1,4 @@
-/** Verifies a restart by the application's health, and drains it before it stops. Internal to the starter. */
+/** Reports the application's readiness, verifies a restart by its health, and drains it before it stops. Internal to the starter. */
 @NullMarked
 package dev.attune.spring.restart;
 

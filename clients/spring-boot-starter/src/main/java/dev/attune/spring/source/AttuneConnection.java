@@ -13,6 +13,7 @@ import dev.attune.model.text.UnreadableTextException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -314,6 +315,11 @@ public final class AttuneConnection implements AutoCloseable {
      */
     public Optional<Signals> signals() {
         return isObserver() ? Optional.empty() : findOwnConfig().map(Config::signals);
+    }
+
+    /** Returns the time between two reports of metrics. */
+    public Duration signalInterval() {
+        return settings.signals().interval();
     }
 
     /** Returns the subscription that stands for this process. */

@@ -224,8 +224,9 @@ public final class SignalQuery {
 
     /** Returns the latest valid value, averaged over series. For counters, that is the increase in the last step. */
     public Reading last(Selector selector) {
-        List<Series> alive =
-                store.select(selector, fleet).stream().filter(this::alive).toList();
+        List<Series> alive = store.selectConnected(selector, fleet).stream()
+                .filter(this::alive)
+                .toList();
         int instances =
                 (int) alive.stream().map(each -> each.id.instance()).distinct().count();
         int expected = Math.max(expected(selector).size(), instances);

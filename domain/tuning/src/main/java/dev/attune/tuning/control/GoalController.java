@@ -27,6 +27,11 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
      * @param probeMillis how long the goal must be met before a smaller capacity is tried without a sign of lower load
      */
     public record Timing(long windowMillis, long settleMillis, long calmMillis, long probeMillis) {
+        /** Returns how long a step that does not help may last until it is undone. */
+        public long trialMillis() {
+            return 2 * settleMillis;
+        }
+
         /** Returns how long a failure under the same conditions is remembered. */
         long memoryMillis() {
             return 6 * probeMillis;
@@ -68,7 +73,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
     public GoalStep step(Bytes stored, GoalObservation measured) {
         GoalState state = GoalState.decode(stored);
         state.observe(measured);
-        GoalObservation seen = averageThroughput(state, measured);
+        GoalObservation seen = noteWork(state, measured);
         GoalModel model = new GoalModel(this, state, seen);
         if (isMissed(model, seen.metric())) noteMiss(state, seen.nowMillis());
         else state.meet(seen.nowMillis());
@@ -145,11 +150,12 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         return range.clamp(Math.min(value, seen.ceiling()));
     }
 
-    private GoalObservation averageThroughput(GoalState state, GoalObservation seen) {
+    private GoalObservation noteWork(GoalState state, GoalObservation seen) {
         if (seen.nowMillis() - state.changedMillis < timing.settleMillis) {
             state.work.skip();
             return seen;
         }
+        state.durations.add(seen.current(), seen.workSeconds());
         boolean overloaded =
                 goal.excess(seen.metric()) > 0 && seen.nowMillis() - state.missedSinceMillis >= timing.windowMillis;
         return seen.withThroughput(state.work.add(seen.throughput(), overloaded, seen.nowMillis()));
@@ -168,6 +174,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         if (model.hasSetPoint()) evidence.put(GoalStep.AIM, aim());
         if (!Double.isNaN(seen.throughput())) evidence.put(GoalStep.THROUGHPUT, seen.throughput());
         evidence.put(GoalStep.FAILED_STEPS, (double) state.relief.failures);
+        evidence.put(GoalStep.TRIAL_SECONDS, timing.trialMillis() / 1_000.0);
         if (state.relief.unproven != null) evidence.put(GoalStep.UNPROVEN_FROM, state.relief.unproven.value());
         if (!Double.isNaN(seen.usage())) evidence.put(PROXY, seen.usage());
         evidence.put(GoalStep.DECLARED, seen.declared());
@@ -199,7 +206,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         OperatingPoint from = state.baseline;
         if (from == null
                 || !isRelief(model, from, seen)
-                || seen.nowMillis() - state.changedMillis < 2 * timing.settleMillis) return Optional.empty();
+                || seen.nowMillis() - state.changedMillis < timing.trialMillis()) return Optional.empty();
         state.undoSteps(new ValueResult(from, 0, false), seen.nowMillis());
         return Optional.of(new Choice(Choice.Kind.UNDO, from.value(), "the last step cannot be checked and is undone"));
     }

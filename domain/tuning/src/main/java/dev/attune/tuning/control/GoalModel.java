@@ -311,7 +311,14 @@ final class GoalModel {
     }
 
     private boolean completesLess(OperatingPoint one, OperatingPoint other) {
-        return workChange(other, one) < -detectable(state.work.noise() / 2);
+        // A larger pool whose work is as fast as before can complete more, so there it is the load that has fallen.
+        return workChange(other, one) < -detectable(state.work.noise() / 2)
+                && !state.durations.keepsPace(other.value(), one.value());
+    }
+
+    /** Returns whether the work itself is known to take longer than it did at a lower value. */
+    boolean isSlowerThan(ValueResult lower) {
+        return state.durations.slowsDown(lower.value(), here.value());
     }
 
     /** A share of failures near 1 hardly moves, so a lower limit also counts as better if it has removed mostly failures. */

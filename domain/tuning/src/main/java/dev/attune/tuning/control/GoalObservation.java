@@ -9,6 +9,7 @@ package dev.attune.tuning.control;
  * @param lastGood the last value that is known to be good
  * @param metricBefore the metric two ticks ago
  * @param throughput completed work per second and instance
+ * @param workSeconds how long one piece of work takes, without its wait for the pool
  * @param usage the quantity that the key limits
  * @param ceiling the highest value that the total over all instances allows; positive infinity without a total
  * @param binding false if the policy's {@code binding} condition says that a higher value cannot help
@@ -23,6 +24,7 @@ public record GoalObservation(
         double metric,
         double metricBefore,
         double throughput,
+        double workSeconds,
         double usage,
         double ceiling,
         boolean binding,
@@ -37,6 +39,7 @@ public record GoalObservation(
                 metric,
                 metricBefore,
                 average,
+                workSeconds,
                 usage,
                 ceiling,
                 binding,

@@ -73,6 +73,7 @@ final class GoalState {
     double metricNoise = 0.02;
 
     final ThroughputAverage work = new ThroughputAverage();
+    final WorkDurations durations = new WorkDurations();
     final ReliefState relief = new ReliefState();
 
     /** The measurement of the last tick, and the value that it proposed. */
@@ -213,6 +214,7 @@ final class GoalState {
         writeOptional(out, conditions);
         work.write(out);
         relief.write(out);
+        durations.write(out);
         return out.toBytes();
     }
 
@@ -259,6 +261,7 @@ final class GoalState {
         conditions = readOptional(in);
         work.read(in);
         if (in.remaining() > 0) relief.read(in);
+        if (in.remaining() > 0) durations.read(in);
     }
 
     private static void writeOptional(Encoder out, @Nullable OperatingPoint point) {

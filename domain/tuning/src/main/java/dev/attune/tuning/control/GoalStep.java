@@ -18,8 +18,11 @@ public record GoalStep(Proposal proposal, Bytes state, boolean restores, String 
     /** The evidence with the step of the key, below which the learned curve is linear. */
     public static final String KEY_STEP = "keyStep";
 
-    /** The evidence with the number of steps that were undone. Decisions of version 83e399b9 and earlier, which had other rules, lack it. */
+    /** The evidence with the number of steps that were undone. */
     public static final String FAILED_STEPS = "failedSteps";
+
+    /** The evidence with how long a failed step may last. Decisions of version 07348159 and earlier, which had other rules, lack it. */
+    public static final String TRIAL_SECONDS = "trialSeconds";
 
     /** The evidence with the value from which the key was raised, as long as that has not completed more work. */
     public static final String UNPROVEN_FROM = "unprovenFrom";

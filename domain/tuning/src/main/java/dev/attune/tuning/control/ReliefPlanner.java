@@ -77,17 +77,15 @@ final class ReliefPlanner {
     }
 
     /**
-     * Checks a step of a capacity although the goal is met, and returns its undo if it has failed. A queue also empties into more
-     * threads that complete less.
+     * Checks a step of a capacity although the goal is met, and returns its undo if the work itself has got slower. A queue also
+     * empties into more threads that complete less.
      */
     Optional<Choice> checkWhileGoalIsMet(@Nullable OperatingPoint before) {
         if (!model.measuresWork()) return Optional.empty();
         ValueResult start = relief.start;
         if (before != null && start != null && isBeyond(current, before.value())) {
-            // If the added capacity is idle, it is the load that has fallen.
-            boolean idle = seen.usage() <= StrictMath.sqrt(start.value() * current);
-            if (idle || !model.completesLessThan(start.point())) keepStep(start);
-            else failStep(start);
+            if (model.isSlowerThan(start) && model.completesLessThan(start.point())) failStep(start);
+            else keepStep(start);
         }
         return state.undoTo < current ? Optional.of(undo()) : Optional.empty();
     }
@@ -99,9 +97,11 @@ final class ReliefPlanner {
         // The windows at the start and the end of a lock have little work at any size.
         long steadyMillis = seen.nowMillis() - Math.max(state.missedSinceMillis, relief.comparedMillis);
         if (model.completesMoreThan(start.point())) keepStep(start);
-        else if (model.completesLessThan(start.point())
-                && !model.completesNothing()
-                && steadyMillis >= controller.timing().settleMillis()) failStep(start);
+        else if (looksWorseThan(start) && steadyMillis >= controller.timing().settleMillis()) failStep(start);
+    }
+
+    private boolean looksWorseThan(ValueResult lower) {
+        return !model.completesNothing() && (model.completesLessThan(lower.point()) || model.isSlowerThan(lower));
     }
 
     private void keepStep(ValueResult start) {
@@ -125,7 +125,9 @@ final class ReliefPlanner {
         if (model.measuresWork()
                 && model.completesLessThan(start.point())
                 && relief.comparedMillis < state.missedSinceMillis) relief.atHome = null;
-        ValueResult back = relief.unproven == null ? start : relief.unproven;
+        ValueResult unproven = relief.unproven;
+        ValueResult back =
+                unproven == null || state.durations.keepsPace(unproven.value(), start.value()) ? start : unproven;
         state.undoSteps(back, seen.nowMillis());
         if (isBeyond(back.value(), home)) return;
         state.undoTo = home;
@@ -142,8 +144,7 @@ final class ReliefPlanner {
 
     private Choice step() {
         ValueResult unproven = relief.unproven;
-        if (unproven != null && !model.completesNothing() && model.completesLessThan(unproven.point()))
-            return Choice.MEASURING;
+        if (unproven != null && looksWorseThan(unproven)) return Choice.MEASURING;
         if (model.relief() > 0 && (!seen.binding() || seen.usage() < USAGE_BINDING * current))
             return giveUp("the key is not the bottleneck");
         // More connections or threads would only block as well, and stay blocked after the step is undone.

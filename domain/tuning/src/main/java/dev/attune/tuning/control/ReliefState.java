@@ -109,7 +109,7 @@ final class ReliefState {
         GoalState.writeNumber(out, metValue);
         GoalState.writeNumber(out, usual);
         GoalState.writeNumber(out, drift);
-        if (unproven != null) ValueResult.write(out, unproven);
+        ValueResult.write(out, unproven);
     }
 
     void read(Decoder in) {

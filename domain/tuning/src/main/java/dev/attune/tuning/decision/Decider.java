@@ -17,6 +17,7 @@ import dev.attune.tuning.guard.RefusalReason;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -95,16 +96,7 @@ public record Decider(
      * @param memory the policy's current memory
      */
     public Memory afterApproval(RecordedDecision asked, Memory memory, long nowMillis) {
-        Tick then = asked.tick();
-        Tick acting = new Tick(
-                then.nowMillis(),
-                then.elapsedMillis(),
-                Mode.AUTO,
-                then.current(),
-                then.lastGood(),
-                then.acknowledged(),
-                then.signals(),
-                then.facts());
+        Tick acting = asked.tick().withMode(Mode.AUTO);
         ThresholdController.State reached =
                 decide(acting, asked.before()).after().threshold();
         return memory.withGuards(memory.guards().changed(nowMillis)).withThreshold(reached);
@@ -133,6 +125,7 @@ public record Decider(
                 tick.value("metric"),
                 tick.value(Tick.BEFORE),
                 tick.value(Tick.THROUGHPUT),
+                tick.value(Tick.WORK_SECONDS),
                 tick.value(GoalController.PROXY),
                 tick.ceiling(),
                 binding != GuardFacts.Binding.NO,
@@ -145,7 +138,12 @@ public record Decider(
         Proposal proposal = step.proposal();
         if (!proposal.change()) return ended(tick, before, learned.trip(step.stop()), proposal, Outcome.NOTHING);
         ChangeKind kind = step.restores() ? ChangeKind.RESTORE : ChangeKind.ADJUSTMENT;
-        Decision made = submit(tick, before, learned, learned.threshold(), proposal, kind, passed);
+        Optional<String> risk = findRisk(step, tick);
+        if (risk.isPresent())
+            proposal = new Proposal(proposal.to(), true, proposal.urgent(), risk.get(), proposal.evidence());
+        // A user who approves the step reads the risk first.
+        Tick allowed = risk.isPresent() && tick.mode() == Mode.AUTO ? tick.withMode(Mode.RECOMMEND) : tick;
+        Decision made = submit(allowed, before, learned, learned.threshold(), proposal, kind, passed);
         double predicted = step.prediction().applyAsDouble(made.guards().to().number());
         boolean predicts = made.outcome() != Outcome.REFUSED && made.proposal().change() && Double.isFinite(predicted);
         return new Decision(
@@ -156,6 +154,15 @@ public record Decider(
                 made.guards(),
                 made.outcome(),
                 made.after().trip(step.stop()));
+    }
+
+    /** Only a step up to an untried value is a trial. */
+    private Optional<String> findRisk(GoalStep step, Tick tick) {
+        return controller instanceof GoalController goal
+                        && !step.restores()
+                        && step.proposal().to().number() > tick.current().number()
+                ? QueueCheck.findRisk(tick, goal.timing().trialMillis())
+                : Optional.empty();
     }
 
     private Decision byThreshold(

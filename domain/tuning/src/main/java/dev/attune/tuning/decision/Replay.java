@@ -37,7 +37,7 @@ public final class Replay {
         if (holds(decider, record)) return Optional.of(true);
         String marker = decider.controller() instanceof ThresholdController
                 ? ThresholdController.PHASE_SECONDS
-                : GoalStep.FAILED_STEPS;
+                : GoalStep.TRIAL_SECONDS;
         boolean earlierRules =
                 !RecordedDecision.read(record).proposal().evidence().containsKey(marker);
         return earlierRules ? Optional.empty() : Optional.of(false);

@@ -43,6 +43,15 @@ public record Tick(
     /** The signal with a goal's completed work per second and instance; absent if unknown. */
     public static final String THROUGHPUT = "throughput";
 
+    /** The signal with the seconds that one piece of a pool's work takes; absent if unknown. */
+    public static final String WORK_SECONDS = "workSeconds";
+
+    /** The signal with the free places in the bounded queue that would overflow first; absent if no such queue is known. */
+    public static final String QUEUE_FREE = "queueFree";
+
+    /** The signal with the tasks per second that pass through that queue; absent if unknown. */
+    public static final String QUEUE_RATE = "queueRate";
+
     /** The signal whose inputs are the instances that a goal's metric leaves out; absent if there are none. */
     public static final String OUTLIERS = "outliers";
 
@@ -59,6 +68,10 @@ public record Tick(
         if (nowMillis < 0 || elapsedMillis < 0)
             throw new IllegalArgumentException("time: " + nowMillis + ", " + elapsedMillis + " (expected: >= 0)");
         signals = Collections.unmodifiableSortedMap(new TreeMap<>(signals));
+    }
+
+    Tick withMode(Mode other) {
+        return new Tick(nowMillis, elapsedMillis, other, current, lastGood, acknowledged, signals, facts);
     }
 
     /** Returns the name of the first expression without a value, and the reason; empty if all have one. */

@@ -4,6 +4,7 @@ import dev.attune.signals.expression.Evaluation;
 import dev.attune.signals.expression.Expression;
 import dev.attune.signals.expression.Facts;
 import dev.attune.signals.series.Reading;
+import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SignalQuery;
 import dev.attune.signals.statistic.Moments;
 import dev.attune.tuning.control.Goal;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the inputs of a goal policy that are not plain expressions: outliers, the trend and the throughput. Not thread-safe. */
+/** Reads the inputs of a goal policy that are not plain expressions: outliers, the trend and the completed work. Not thread-safe. */
 record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query, Facts facts) {
     private static final int INSTANCES_MIN = 3;
 
@@ -44,6 +45,19 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
         double throughput = completed.evaluate(usual.betweenReports(), facts).value()
                 / Math.max(1, usual.instanceIds().size());
         if (Double.isFinite(throughput)) signals.put(Tick.THROUGHPUT, new Evaluation(throughput, "", List.of()));
+        double seconds = measureWorkSeconds(usual, completed, throughput);
+        if (Double.isFinite(seconds)) signals.put(Tick.WORK_SECONDS, new Evaluation(seconds, "", List.of()));
+    }
+
+    /** The timers of the presets exclude the wait for the pool, which other timers may not. Little's law works for any pool. */
+    private double measureWorkSeconds(SignalQuery usual, Expression completed, double throughput) {
+        long window = completed.longestWindowMillis();
+        List<Selector> counted = completed.selectors();
+        if (method.preset() && counted.size() == 1 && counted.get(0).metric().endsWith("_seconds"))
+            return usual.avg(counted.get(0), window).value();
+        Expression proxy = method.proxy();
+        if (proxy == null || proxy.selectors().size() != 1) return Double.NaN;
+        return usual.avg(proxy.selectors().get(0), window).value() / throughput;
     }
 
     /** Returns the instances that miss the goal by far, if they are at most a third of all. */

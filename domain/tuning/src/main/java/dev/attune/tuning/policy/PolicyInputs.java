@@ -27,11 +27,25 @@ public record PolicyInputs(SortedMap<String, Evaluation> signals, GuardFacts.Bin
 
     /** Evaluates the inputs. Must be called on the thread that owns the metric store. */
     public static PolicyInputs read(TuningPolicy policy, SignalQuery query, Facts facts) {
+        return read(policy, query, query, facts);
+    }
+
+    /**
+     * Evaluates the policy's expressions on some of the instances.
+     *
+     * @param all the instances that a change reaches, whose total and queues limit it
+     */
+    public static PolicyInputs read(TuningPolicy policy, SignalQuery query, SignalQuery all, Facts facts) {
         TreeMap<String, Evaluation> signals = new TreeMap<>();
         for (Map.Entry<String, Expression> each : policy.signals().entrySet())
             signals.put(each.getKey(), each.getValue().evaluate(query, facts));
-        if (policy.method() instanceof Method.ByGoal goal) new GoalReadings(policy, goal, query, facts).addTo(signals);
-        double ceiling = policy.ceiling(query.instanceIds().size());
+        if (policy.method() instanceof Method.ByGoal goal) {
+            new GoalReadings(policy, goal, query, facts).addTo(signals);
+            Evaluation metric = signals.get("metric");
+            if (metric != null && goal.goal().excess(metric.value()) > 0)
+                QueueReadings.find(policy).ifPresent(queue -> queue.addTo(signals, all, facts));
+        }
+        double ceiling = policy.ceiling(all.instanceIds().size());
         if (Double.isFinite(ceiling)) signals.put(Tick.CEILING, new Evaluation(ceiling, "", List.of()));
         return new PolicyInputs(signals, readBinding(policy, query, facts));
     }

@@ -96,6 +96,17 @@ public final class SizeUsage {
         return used <= highest ? used : Double.NaN;
     }
 
+    /** Returns the tasks per second that one instance completes; NaN if that is unknown. */
+    double measureRate(SignalQuery instance, Facts facts) {
+        if (throughput != null) return throughput.evaluate(instance, facts).value();
+        return countCompleted(instance, facts) * 1_000 / windowMillis();
+    }
+
+    /** Returns the name of the starter's adapter for the key; empty if there is none. */
+    String adapterName() {
+        return adapter == null ? "" : adapter.name();
+    }
+
     /** Returns how much work one instance has completed in a window; NaN if it is unknown. */
     public double countCompleted(SignalQuery instance, Facts facts) {
         if (throughput != null)

@@ -136,6 +136,7 @@ public record TuningPolicy(
         }
         for (GuardSpec guard : guards) selectors.addAll(guard.selectors());
         for (String key : keys) selectors.addAll(new SizeUsage(this, key).selectors());
+        QueueReadings.find(this).ifPresent(queue -> selectors.addAll(queue.selectors()));
         return selectors;
     }
 

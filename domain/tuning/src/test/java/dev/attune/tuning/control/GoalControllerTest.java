@@ -84,10 +84,15 @@ class GoalControllerTest {
         state.value = 12;
         Encoder added = new Encoder();
         state.relief.write(added);
+        state.durations.write(added);
         byte[] stored = state.encode().toArray();
         byte[] released = Arrays.copyOf(stored, stored.length - added.toArray().length);
 
         assertThat(GoalState.decode(Bytes.wrap(released)).encode()).isEqualTo(state.encode());
+        // Version 07348159 writes neither an absent unproven step nor the durations.
+        assertThat(GoalState.decode(Bytes.wrap(Arrays.copyOf(stored, stored.length - 2)))
+                        .encode())
+                .isEqualTo(state.encode());
     }
 
     @Test
@@ -132,6 +137,7 @@ class GoalControllerTest {
                 current,
                 40,
                 metric,
+                Double.NaN,
                 Double.NaN,
                 Double.NaN,
                 proxy,

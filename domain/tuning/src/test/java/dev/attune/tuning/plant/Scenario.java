@@ -1,5 +1,7 @@
 package dev.attune.tuning.plant;
 
+import static dev.attune.tuning.plant.ExecutorModel.UNLIMITED;
+
 import dev.attune.harness.load.Noise;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
@@ -49,7 +51,12 @@ public record Scenario(
         BACKLOG_WITH_THROUGHPUT(true),
         BACKLOG_STUCK_WITH_THROUGHPUT(true),
         // The declared size is the best one, and every trial costs responses.
-        CONTENTION(false);
+        CONTENTION(false),
+        CONTENTION_SHORT_QUEUE(false),
+        CONTENTION_SHORT_QUEUE_AND_MAX_SIZE(false),
+        CONTENTION_LONG_QUEUE(false),
+        EXECUTOR_TOO_SMALL_LONG_QUEUE(true),
+        QUIET_POOL_TOO_SMALL(true);
 
         /** Whether the policy is expected to come near the best fixed value. */
         final boolean improves;
@@ -91,16 +98,31 @@ public record Scenario(
             case CACHE_GOAL_OUT_OF_REACH -> scannedCache(random, seed);
             case CACHE_PRESET -> cache(random, seed, "preset: cache-size");
             case CACHE_GOAL -> cache(random, seed, HITS);
-            case CONTENTION -> contention(random, seed);
+            case CONTENTION -> contention(random, seed, UNLIMITED, UNLIMITED);
+            case CONTENTION_SHORT_QUEUE -> contention(random, seed, (int) between(random, 30, 80), UNLIMITED);
+            case CONTENTION_SHORT_QUEUE_AND_MAX_SIZE -> contention(random, seed, (int) between(random, 30, 80), 16);
+            case CONTENTION_LONG_QUEUE -> contention(random, seed, (int) between(random, 400, 1_000), UNLIMITED);
+            case EXECUTOR_TOO_SMALL_LONG_QUEUE -> {
+                IntToDoubleFunction load = rise(random, 4, between(random, 9, 12));
+                yield executor(() -> new ExecutorModel(new Noise(seed), load, 32, 5_000, UNLIMITED));
+            }
+            case QUIET_POOL_TOO_SMALL -> {
+                double load = between(random, 6.5, 7.5);
+                yield new Scenario(POOL, 2, 2, 40, 40, 0, () -> ServiceModel.quietPool(new Noise(seed), load, 0.6));
+            }
         };
     }
 
     /** An executor runs at 80 to 90% of its capacity, with a burst of 30 seconds every 6 to 15 minutes. */
-    private static Scenario contention(Noise random, long seed) {
+    private static Scenario contention(Noise random, long seed, int queueCapacity, int maxSize) {
         double usual = between(random, 3.2, 3.6);
         int period = (int) between(random, 360, 900);
         IntToDoubleFunction load = second -> second % period >= period - 30 ? 4.4 : usual;
-        return new Scenario("preset: executor", 4, 4, 16, 16, 0, () -> ServiceModel.executor(new Noise(seed), load, 4));
+        return executor(() -> new ExecutorModel(new Noise(seed), load, 4, queueCapacity, maxSize));
+    }
+
+    static Scenario executor(Supplier<ServiceModel> models) {
+        return new Scenario("preset: executor", 4, 4, 16, 16, 0, models);
     }
 
     private static Scenario peaks(Noise random, long seed, double peak) {

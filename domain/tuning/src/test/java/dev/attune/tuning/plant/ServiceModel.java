@@ -91,31 +91,33 @@ public interface ServiceModel {
     }
 
     /**
-     * An executor whose tasks slow each other down, so that {@code best} threads complete the most: one task a second each. A response
-     * is good within eight seconds. All instances get the same requests, so the metrics are as noisy as those of one.
+     * A connection pool with so few requests that their number varies from window to window. A response is good if it gets a connection
+     * within two seconds. All instances get the same requests, so the metrics are as noisy as those of one.
      */
-    static ServiceModel executor(Noise noise, IntToDoubleFunction load, int best) {
+    static ServiceModel quietPool(Noise noise, double load, double querySeconds) {
         Queue<Double> arrivals = new ArrayDeque<>();
         Queue<Double> ends = new PriorityQueue<>();
-        return (second, threads, report) -> {
-            double good = 0;
-            double completed = 0;
+        return (second, size, report) -> {
+            double served = 0;
+            double timeouts = 0;
+            double waited = 0;
             for (int tenth = 0; tenth < 10 * STEP_SECONDS; tenth++) {
                 double now = second + tenth / 10.0;
-                for (int i = noise.poisson(load.applyAsDouble(second) / 10); i > 0; i--) arrivals.add(now);
-                for (; !ends.isEmpty() && ends.element() < now + 0.05; completed++) ends.remove();
-                while (ends.size() < threads && !arrivals.isEmpty()) {
-                    double end = now + 0.5 * (1 + StrictMath.pow((ends.size() + 1.0) / best, 2));
-                    if (end - arrivals.remove() <= 8) good++;
-                    ends.add(end);
+                for (int i = noise.poisson(load / 10); i > 0; i--) arrivals.add(now);
+                while (!ends.isEmpty() && ends.element() < now + 0.05) ends.remove();
+                for (; !arrivals.isEmpty() && now - arrivals.element() > 2; timeouts++) arrivals.remove();
+                for (; ends.size() < size && !arrivals.isEmpty(); served++) {
+                    waited += now - arrivals.remove();
+                    ends.add(now + querySeconds);
                 }
             }
+            double wait = 1e-4 + (waited + 2 * timeouts) / (served + timeouts);
             for (String id : IDS) {
-                report.gauge("adapter_executor_waiting", id, arrivals.size());
-                report.gauge("adapter_executor_active", id, ends.size());
-                report.count("adapter_executor_completed_total", id, completed);
+                report.time("hikaricp_connections_acquire_seconds", id, Map.of(), wait, served + timeouts);
+                report.time("hikaricp_connections_usage_seconds", id, Map.of(), querySeconds, served);
+                report.gauge("hikaricp_connections_active", id, ends.size());
             }
-            return good;
+            return served;
         };
     }
 

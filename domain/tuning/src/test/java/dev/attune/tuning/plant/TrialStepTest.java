@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that do not help, with even reports (0) and with one or four {@link UnevenReports} per metric step. */
@@ -49,6 +50,23 @@ class TrialStepTest {
         assertThat(Moments.median(runs.stream().mapToDouble(ScenarioRun::ofBest).toArray()))
                 .as("%s", runs)
                 .isGreaterThanOrEqualTo(least);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CONTENTION_SHORT_QUEUE", "CONTENTION_SHORT_QUEUE_AND_MAX_SIZE", "CONTENTION_LONG_QUEUE"})
+    void aTrialOfAnExecutorWithABoundedQueue_causesNoLastingOutage(Scenario.Kind kind) {
+        assertThat(IntStream.range(0, SEEDS).mapToObj(seed -> ScenarioRun.of(Scenario.of(kind, seed), seed, 1)))
+                .allMatch(each -> each.ofDeclared() >= 0.8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aPoolThatMeetsItsGoal_staysWhenFewerRequestsArrive(int reports) {
+        for (int seed = 0; seed < 2 * SEEDS; seed++)
+            assertThat(ScenarioRun.listChanges(Scenario.of(Scenario.Kind.QUIET_POOL_TOO_SMALL, seed), seed, reports))
+                    .as("seed %d", seed)
+                    .anyMatch(each -> each.second() <= 180 && each.value() > 4)
+                    .noneMatch(each -> each.second() > 180 && each.value() <= 4);
     }
 
     @Test
@@ -103,7 +121,7 @@ class TrialStepTest {
     }
 
     private static List<Change> listChanges(ServiceModel executor) {
-        return ScenarioRun.listChanges(new Scenario("preset: executor", 4, 4, 16, 16, 0, () -> executor));
+        return ScenarioRun.listChanges(Scenario.executor(() -> executor));
     }
 
     /** @param completed the tasks of the step; negative if they are not reported */

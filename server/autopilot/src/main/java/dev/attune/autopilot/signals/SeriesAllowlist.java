@@ -39,6 +39,8 @@ final class SeriesAllowlist {
             Selector.of("adapter_executor_waiting"),
             Selector.of("adapter_executor_active"),
             Selector.of("adapter_executor_completed_total"),
+            Selector.of("adapter_executor_queue_capacity"),
+            Selector.of("adapter_jetty_queue_capacity"),
             Selector.of("adapter_caffeine_hits_total"),
             Selector.of("adapter_caffeine_misses_total"),
             Selector.of("adapter_caffeine_evictions_total"),

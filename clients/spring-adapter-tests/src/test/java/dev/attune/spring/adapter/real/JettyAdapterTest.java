@@ -53,6 +53,7 @@ class JettyAdapterTest {
                 server.jetty.threads.max=8
                 server.jetty.threads.acceptors=1
                 server.jetty.threads.selectors=1
+                server.jetty.threads.max-queue-capacity=5000
                 server.jetty.max-connections=5
                 reports.jdbc-url=jdbc:h2:mem:reports
                 attune.adapters.task-pools.enabled=false
@@ -76,6 +77,7 @@ class JettyAdapterTest {
         awaitTrue(() -> servlet.countRunning() == 20);
         assertThat(app.readReports())
                 .containsEntry("adapter_jetty_max", "40")
+                .containsEntry("adapter_jetty_queue_capacity", "5000")
                 .containsEntry("server.jetty.connection-idle-timeout", "90000");
         servlet.finishAll();
 

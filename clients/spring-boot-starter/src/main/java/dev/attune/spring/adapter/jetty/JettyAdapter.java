@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.SynchronousQueue;
 import java.util.function.Consumer;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.BlockingArrayQueue;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -112,7 +114,14 @@ public final class JettyAdapter extends SettingsAdapter {
             new AdapterMetrics(sink, name(), Map.of())
                     .reportGauge("active", findSurplus(pool).countWorking())
                     .reportGauge("waiting", pool.getQueueSize())
+                    .reportQueueCapacity(readQueueCapacity(pool))
                     .reportGauge("max", pool.getMaxThreads());
+    }
+
+    private static int readQueueCapacity(QueuedThreadPool pool) {
+        Object jobs = LibraryCalls.readField(pool, "_jobs");
+        if (jobs instanceof BlockingArrayQueue<?> queue) return queue.getMaxCapacity();
+        return jobs instanceof SynchronousQueue ? 0 : Integer.MAX_VALUE;
     }
 
     private @Nullable Server findServer() {

@@ -23,6 +23,11 @@ public final class AdapterMetrics {
         return this;
     }
 
+    /** Reports the capacity of a pool's queue, unless it is {@link Integer#MAX_VALUE}, and returns this reporter. */
+    public AdapterMetrics reportQueueCapacity(int capacity) {
+        return capacity == Integer.MAX_VALUE ? this : reportGauge("queue_capacity", capacity);
+    }
+
     /** Reports a counter and returns this reporter. */
     public AdapterMetrics reportCounter(String name, double value) {
         sink.accept(Measurement.now(prefix + name + "_total", labels, Measurement.Counter.of(value)));

@@ -118,6 +118,13 @@ public final class TaskPoolAdapter extends SettingsAdapter {
         return singleton != null && singleton.getClass().getName().startsWith("org.springframework.boot.task.");
     }
 
+    /** Spring has a getter only since 5.3.21. */
+    private static int readQueueCapacity(ThreadPoolTaskExecutor bean) {
+        return LibraryCalls.readField(bean, "queueCapacity") instanceof Integer capacity
+                ? Math.max(0, capacity)
+                : Integer.MAX_VALUE;
+    }
+
     @Override
     public void collectMetrics(Consumer<Measurement> sink) {
         if (executor != null) {
@@ -125,6 +132,7 @@ public final class TaskPoolAdapter extends SettingsAdapter {
             new AdapterMetrics(sink, "executor", Map.of())
                     .reportGauge("active", pool.getActiveCount())
                     .reportGauge("waiting", pool.getQueue().size())
+                    .reportQueueCapacity(readQueueCapacity(executor))
                     .reportGauge("core", pool.getCorePoolSize())
                     .reportGauge("max", findResizer(pool).maxSize())
                     .reportCounter("completed", (double) pool.getCompletedTaskCount());

@@ -162,30 +162,40 @@ final class PolicyIteration {
         String warmUp = guardInputs.describeWarmUp();
         return services.signals().ask(policy.id().environment(), policy.id().application(), (store, fleet) -> {
             SignalQuery query = new SignalQuery(store, fleet, spec.rhythm().quality(), now);
-            PolicyInputs inputs = PolicyInputs.read(
-                    spec,
-                    withoutCanaries(query),
-                    facts,
-                    at.state().number() == 0 ? 0 : elapsedMillis(),
-                    at.state().remembered().threshold());
+            // A canary's failures are handled by its rollout. They must not revert a change that works elsewhere.
+            SignalQuery checked = watched == null
+                    ? query
+                    : withoutCanaries(query, changedAt - spec.rhythm().steps().times(LAG_STEPS));
+            PolicyInputs inputs = spec.method() instanceof Method.ByGoal
+                    ? PolicyInputs.read(spec, checked, query, facts)
+                    : readThreshold(query, facts);
             if (!warmUp.isEmpty()) inputs = inputs.withAllMissing(warmUp);
             List<GuardVerdict> verdicts = watched == null
                     ? List.of()
-                    : new ImmediateChangeEvaluator(query, facts, changedAt).evaluate(spec.guards());
+                    : new ImmediateChangeEvaluator(checked, facts, changedAt).evaluate(spec.guards());
             return new Seen(inputs, verdicts);
         });
     }
 
-    /** A canary's failures are handled by its rollout. They must not turn off a feature that works elsewhere. */
-    private SignalQuery withoutCanaries(SignalQuery query) {
+    /** A canary's failures must not turn off a feature that works elsewhere. */
+    private PolicyInputs readThreshold(SignalQuery query, Facts facts) {
         TuningPolicy spec = policy.spec();
-        if (spec.offValue().isEmpty()) return query;
         long skippedMillis = Math.max(0, elapsedMillis() - spec.rhythm().steps().millis());
         long since = now
                 - spec.warmUpMillis()
                 - skippedMillis
                 - spec.rhythm().steps().times(LAG_STEPS);
-        SignalQuery others = query.without(canaries.listSince(at.view(), since));
+        return PolicyInputs.read(
+                spec,
+                spec.offValue().isEmpty() ? query : withoutCanaries(query, since),
+                facts,
+                at.state().number() == 0 ? 0 : elapsedMillis(),
+                at.state().remembered().threshold());
+    }
+
+    /** Leaves out the instances that have been canaries since a time, unless all have. */
+    private SignalQuery withoutCanaries(SignalQuery query, long sinceMillis) {
+        SignalQuery others = query.without(canaries.listSince(at.view(), sinceMillis));
         return others.instanceIds().isEmpty() ? query : others;
     }
 

@@ -515,6 +515,43 @@ class TuningHostTest {
         assertThat(bed.value()).isEqualTo("false");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 128", "false, 256"})
+    void failuresAfterAStep_revertIt_unlessOnlyACanaryHasThem(boolean onlyCanaries, String value) {
+        bed.put(TuningFixture.FILE, "other: 1\nqueue:\n  size: 256\n");
+        policy(
+                """
+                kind: TuningPolicy
+                metadata: {name: queue, app: orders}
+                spec:
+                  mode: auto
+                  key: queue.size
+                  steps: {when: 'avg(heap, 30s) > 0.8', for: 0s, set: 128}
+                  guards: [{name: errors, expr: 'avg(failures, 30s)', limit: 0.1}]
+                  limits: {tick: 10s}
+                """);
+        List<String> fleet = List.of("i0", "i1", "i2");
+        bed.fleet(fleet, () -> bed.settle(fleet));
+        bed.signals.level("failures", id -> 0);
+        bed.signals.level("heap", 0.9);
+        bed.steps(host, 6);
+        assertThat(bed.value()).isEqualTo("128");
+
+        long rollout = startRollout(TuningFixture.FILE, "other", "2");
+        bed.steps(host, 1);
+        List<String> canaries = fleet.stream()
+                .filter(id -> bed.pointer().releaseFor(InstanceSpec.of(id, "prod", "orders"))
+                        != bed.pointer().stable())
+                .toList();
+        bed.signals.level("failures", id -> canaries.contains(id) || !onlyCanaries ? 1 : 0);
+        bed.steps(host, 6);
+        bed.services.rollouts().command("prod", rollout, new RolloutControl(RolloutControl.Kind.ABORT, "ana", ""));
+        bed.signals.level("failures", id -> 0);
+        bed.steps(host, 14);
+
+        assertThat(bed.value()).isEqualTo(value);
+    }
+
     @Test
     void failuresOfACanary_leaveTheFlagOn_andThoseOfOthersTurnItOffWithAnAlert() {
         bed.put(TuningFixture.FILE, "other: 1\nqueue:\n  size: true\n");

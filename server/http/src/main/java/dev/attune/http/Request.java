@@ -7,11 +7,13 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Digests;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -239,7 +241,22 @@ public final class Request {
 
     /** Runs a blocking step of this request on a worker thread. */
     public <T> CompletableFuture<T> onWorker(Supplier<T> step) {
-        return CompletableFuture.supplyAsync(() -> warnings.collect(() -> memory.run(step)), workers);
+        return CompletableFuture.supplyAsync(
+                () -> RequestIdentity.runAs(this, () -> warnings.collect(() -> memory.run(step))), workers);
+    }
+
+    /** See {@link RequestIdentity#find}. Without a request id, equal requests of one caller count as attempts of the same. */
+    String identify() {
+        String attempt = header(RequestIdHeader.NAME)
+                .filter(id -> !id.isEmpty())
+                .orElseGet(() -> new TreeMap<>(query) + " " + Digests.sha256(body));
+        return Digests.sha256(Bytes.utf8(String.join(
+                "\n",
+                principal.name(),
+                route.method(),
+                route.path(),
+                new TreeMap<>(pathParameters).toString(),
+                attempt)));
     }
 
     /** Returns the response with the warnings and notes of this request. */

@@ -333,6 +333,10 @@ public final class ApiClient {
                 : TimedResponseBody.withReadTimeout(connection.timeout());
     }
 
+    int countEndpoints() {
+        return connection.endpoints().size();
+    }
+
     /** Returns the endpoint that has responded last, or is tried next. */
     public URI base() {
         return connection.endpoints().get(endpoint);

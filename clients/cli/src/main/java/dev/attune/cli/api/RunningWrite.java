@@ -27,20 +27,9 @@ final class RunningWrite {
         String watch = "attune rollout watch " + environment + " " + number;
         Thread onInterrupt = new Thread(() -> messages.accept("The write goes on. To follow it, run: " + watch));
         Runtime.getRuntime().addShutdownHook(onInterrupt);
-        CanaryProgress canary = new CanaryProgress(client, path, messages);
         RolloutResponse rollout;
         try {
-            rollout = client.get(path, RolloutResponse.class).body();
-            String shown = "";
-            while (!rollout.info().progress().ended()) {
-                String now = describeRestarts(rollout);
-                if (!now.isEmpty() && !now.equals(shown)) messages.accept(now);
-                shown = now;
-                if (CanaryProgress.isProtected(rollout)) canary.show(rollout);
-                ApiPath next = path.query("wait", 1)
-                        .query("after", rollout.info().progress().step());
-                rollout = client.get(next, RolloutResponse.class).body();
-            }
+            rollout = follow(client, path, messages);
         } catch (AttuneException e) {
             throw new AttuneException(
                     ErrorCode.OUTCOME_UNKNOWN,
@@ -69,6 +58,30 @@ final class RunningWrite {
                             + ", which will get the release later");
         return "applied on " + states.getOrDefault("APPLIED", 0) + " of "
                 + rollout.info().targets() + " instances";
+    }
+
+    /** Returns the ended rollout. A frozen node uses up the timeout of a request, so the next request goes to another endpoint. */
+    private static RolloutResponse follow(ApiClient client, ApiPath path, Consumer<String> messages) {
+        CanaryProgress canary = new CanaryProgress(client, path, messages);
+        ApiPath next = path;
+        String shown = "";
+        int failures = 0;
+        while (true) {
+            try {
+                RolloutResponse rollout =
+                        client.get(next, RolloutResponse.class).body();
+                RolloutInfo.Progress progress = rollout.info().progress();
+                if (progress.ended()) return rollout;
+                String now = describeRestarts(rollout);
+                if (!now.isEmpty() && !now.equals(shown)) messages.accept(now);
+                shown = now;
+                if (CanaryProgress.isProtected(rollout)) canary.show(rollout);
+                next = path.query("wait", 1).query("after", progress.step());
+                failures = 0;
+            } catch (AttuneException e) {
+                if (e.code() != ErrorCode.UNAVAILABLE || ++failures >= client.countEndpoints()) throw e;
+            }
+        }
     }
 
     private static void removeHook(Thread hook) {

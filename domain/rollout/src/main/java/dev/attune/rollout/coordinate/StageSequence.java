@@ -72,6 +72,7 @@ final class StageSequence {
             return Optional.of(leaveUndecided("the guards cannot decide: " + verdict.reason()));
         if (input.elapsedMillis() < stage.minimumMillis() || isCanaryAway()) return Optional.empty();
         boolean passed = verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED;
+        if (!passed && awaitsProtection(stage)) return Optional.empty();
         if (!stage.judged() || passed) return Optional.of(enterNext());
         if (!overdue) return Optional.empty();
         String cause = verdict != null && verdict.step() == record.step() ? verdict.reason() : "";
@@ -79,6 +80,15 @@ final class StageSequence {
                 cause.isEmpty()
                         ? "no verdict on stage " + number + " in time"
                         : "no verdict on stage " + number + " in time: " + cause));
+    }
+
+    /** The guards of a protected first stage decide after twice its duration at the latest. A stage without guards has no verdict. */
+    private boolean awaitsProtection(Stage stage) {
+        VerdictRecord verdict = input.verdict();
+        return plan.mayBeProtected(record.at().stage())
+                && verdict != null
+                && verdict.step() == record.step()
+                && input.elapsedMillis() < 2 * stage.minimumMillis() + plan.applyMillis();
     }
 
     /** The verdict covers the time of the stage too, so that it can end at once without traffic. A key that needs a restart holds nothing up. */

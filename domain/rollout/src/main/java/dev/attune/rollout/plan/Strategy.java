@@ -102,6 +102,21 @@ public sealed interface Strategy {
             return undecided == Undecided.PROCEED;
         }
 
+        /** Returns this strategy with another stage before the others. If there is no room, it replaces the first one. */
+        public Progressive startingWith(Stage first) {
+            List<Stage> all = Stream.concat(Stream.of(first), stages.stream().skip(stages.size() < STAGES_MAX ? 0 : 1))
+                    .toList();
+            return new Progressive(all, tolerance, applyMillis, verdictMillis, undecided, undoMillis);
+        }
+
+        /**
+         * Returns whether a stage has the form of the protected stage that precedes those of a rollout policy. It is not {@linkplain Stage#judged
+         * judged}, so that it never pauses for lack of a verdict. Only {@code RolloutKeys.firstGuards} tells it from a stage without guards.
+         */
+        public boolean mayBeProtected(int index) {
+            return index == 0 && stages.get(0).count() == 1 && !stages.get(0).judged();
+        }
+
         /**
          * Returns the maximum number of {@code targets} that have the release in stage {@code index}. It is never lower
          * than for an earlier stage.

@@ -15,6 +15,7 @@ import java.util.Optional;
  * rollout/{environment}/instance/{n}/{application}/{id}        one targeted instance
  * rollout/{environment}/verdict/{n}                            the latest verdict of the guards
  * rollout/{environment}/guards/{n}                             the text of the guards
+ * rollout/{environment}/guards/{n}/first                       the guards of a protected stage before a policy's stages
  * rollout/{environment}/evidence/{n}/{step}                    the guards' last measurements in a step
  * </pre>
  */
@@ -44,6 +45,11 @@ public final class RolloutKeys {
     /** Returns the key for the text of a rollout's guards. */
     public static Bytes guards(String environment, long number) {
         return SystemKeys.of(folder(environment) + "guards/" + digits(number));
+    }
+
+    /** Returns the key for the guards of a protected first stage. Earlier versions ignore it, and run that stage with the rollout's guards. */
+    public static Bytes firstGuards(String environment, long number) {
+        return SystemKeys.of(folder(environment) + "guards/" + digits(number) + "/first");
     }
 
     /** Returns the key for the guards' measurements in one step, which are stored as JSON. */

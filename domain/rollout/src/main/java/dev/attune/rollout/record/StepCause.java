@@ -8,6 +8,8 @@ public enum StepCause {
     PAUSED_BY_COMMAND("paused by "),
     /** The files were switched without a canary, because the fleet is in a crash loop. */
     CRASH_LOOP("no instance was running, so the next processes to start tested the release"),
+    /** A tuning step was rolled back so that a write could have its canary. That says nothing about the step. */
+    GAVE_WAY("it gave way to a write by "),
     /** No decision depends on the reason. */
     OTHER("");
 

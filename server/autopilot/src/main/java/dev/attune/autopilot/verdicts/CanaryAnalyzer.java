@@ -3,6 +3,7 @@ package dev.attune.autopilot.verdicts;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.Problems;
+import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -40,6 +41,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class CanaryAnalyzer {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryAnalyzer.class);
+    // A protected stage before those of a rollout policy has its own guards and its own watch.
+    private static final String FIRST_STAGE = "/first";
 
     private final Dependencies dependencies;
     private final KeyspaceClient reads;
@@ -119,7 +122,10 @@ public final class CanaryAnalyzer {
 
     private synchronized void forget(List<Rollout> running) {
         Set<String> names = new HashSet<>();
-        for (Rollout each : running) names.add(name(each.record()));
+        for (Rollout each : running) {
+            names.add(name(each.record()));
+            if (mayBeProtected(each.record())) names.add(name(each.record()) + FIRST_STAGE);
+        }
         guarded.keySet().retainAll(names);
         watches.entrySet().removeIf(each -> {
             boolean over = !names.contains(each.getKey());
@@ -131,11 +137,26 @@ public final class CanaryAnalyzer {
     private CompletableFuture<Void> check(Rollout rollout) {
         RolloutRecord record = rollout.record();
         if (record.phase() != Phase.STAGE) return CompletableFuture.completedFuture(null);
-        return guardsOf(record)
+        String name = name(record);
+        Bytes own = RolloutKeys.guards(record.environment(), record.number());
+        if (!mayBeProtected(record)) return check(rollout, name, own);
+        Bytes first = RolloutKeys.firstGuards(record.environment(), record.number());
+        return guardsOf(name + FIRST_STAGE, first)
+                .thenCompose(specs ->
+                        specs.isPresent() ? check(rollout, name + FIRST_STAGE, first) : check(rollout, name, own));
+    }
+
+    private static boolean mayBeProtected(RolloutRecord record) {
+        return record.plan().strategy() instanceof Strategy.Progressive plan
+                && plan.mayBeProtected(record.at().stage());
+    }
+
+    private CompletableFuture<Void> check(Rollout rollout, String name, Bytes guardsKey) {
+        return guardsOf(name, guardsKey)
                 .thenComposeAsync(
                         specs -> {
                             if (specs.isEmpty()) return CompletableFuture.<Void>completedFuture(null);
-                            StageWatch watch = watch(record, specs.get());
+                            StageWatch watch = watch(rollout.record(), name, specs.get());
                             Optional<StageWatch.Finding> finding =
                                     watch.check(rollout, dependencies.clock().millis());
                             return finding.map(each -> write(rollout, each))
@@ -144,35 +165,33 @@ public final class CanaryAnalyzer {
                         evaluations);
     }
 
-    private StageWatch watch(RolloutRecord record, List<GuardSpec> specs) {
+    private StageWatch watch(RolloutRecord record, String name, List<GuardSpec> specs) {
         synchronized (this) {
-            StageWatch known = watches.get(name(record));
+            StageWatch known = watches.get(name);
             if (known != null) return known;
         }
-        boolean isProtected = record.plan().isProtectedWrite();
+        boolean isProtected = record.plan().isProtectedWrite() || name.endsWith(FIRST_STAGE);
         StageWatch watch =
                 new StageWatch(dependencies.signals(), specs, times, () -> isProtected || guards.comparesRoutes());
+        if (name.endsWith(FIRST_STAGE)) watch.protect();
         reads.one(RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.STALE)
                 .ifPresent(stored -> watch.takeOver(RolloutRecordCodec.decodeVerdict(stored.value())));
         synchronized (this) {
-            watches.put(name(record), watch);
+            watches.put(name, watch);
         }
         return watch;
     }
 
-    private synchronized CompletableFuture<Optional<List<GuardSpec>>> guardsOf(RolloutRecord record) {
-        Optional<List<GuardSpec>> known = guarded.get(name(record));
+    private synchronized CompletableFuture<Optional<List<GuardSpec>>> guardsOf(String name, Bytes key) {
+        Optional<List<GuardSpec>> known = guarded.get(name);
         if (known != null) return CompletableFuture.completedFuture(known);
-        return reads.async()
-                .one(RolloutKeys.guards(record.environment(), record.number()), ReadLevel.STALE)
-                .thenApply(found -> {
-                    Optional<List<GuardSpec>> specs =
-                            found.map(KeyValue::value).map(each -> guards.read(each.toUtf8()));
-                    synchronized (this) {
-                        guarded.put(name(record), specs);
-                    }
-                    return specs;
-                });
+        return reads.async().one(key, ReadLevel.STALE).thenApply(found -> {
+            Optional<List<GuardSpec>> specs = found.map(KeyValue::value).map(each -> guards.read(each.toUtf8()));
+            synchronized (this) {
+                guarded.put(name, specs);
+            }
+            return specs;
+        });
     }
 
     /** Stores a verdict only if the rollout record is unchanged, so that it never applies to another step. */

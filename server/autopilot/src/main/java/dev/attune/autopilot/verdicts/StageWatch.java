@@ -75,6 +75,7 @@ final class StageWatch {
     private final Map<String, Double> inStage = new HashMap<>();
     private SortedMap<SignalScope, SortedMap<String, ComparisonSide>> compared = new TreeMap<>();
     private String owner = "";
+    private boolean protects;
     private long rollout;
     private long retryMillis;
     private String timeoutReason = "";
@@ -100,6 +101,11 @@ final class StageWatch {
      * @param evidence the data behind the verdict, as JSON
      */
     record Finding(VerdictRecord verdict, Bytes evidence) {}
+
+    /** Judges the stage like that of a protected write, whichever rollout it belongs to. */
+    void protect() {
+        protects = true;
+    }
 
     /** Notes the last verdict of an earlier leader. */
     void takeOver(VerdictRecord last) {
@@ -147,7 +153,7 @@ final class StageWatch {
             shown.add(one.stage().verdict(), json(scope, sides, one));
             reviews.put(scope, one);
         }
-        if (record.plan().isProtectedWrite()) {
+        if (protects || record.plan().isProtectedWrite()) {
             VerdictRecord decided = protection.decide(record, sides, reviews, changedAtMillis, nowMillis);
             return new Finding(decided, evidence(record, decided.judgement(), decided.reason(), shown, nowMillis));
         }

@@ -330,13 +330,15 @@ public final class AttuneNode implements AutoCloseable {
         InstanceReader connected = new ClusterInstanceReader(directory, problems.monitor());
         CompletableFuture<TrafficSurvey> survey = new CompletableFuture<>();
         CheckedDelivery votes = new CheckedDelivery(
-                core.keyspace(),
-                directory,
+                new CheckedDelivery.Dependencies(
+                        core.keyspace(),
+                        core.leases()::keepAlive,
+                        directory,
+                        audit,
+                        core.host().memory(),
+                        survey::join),
                 instanceWiring.voters(),
-                instanceWiring,
-                audit,
-                core.host().memory(),
-                survey::join);
+                instanceWiring);
         ServiceWiring services = new ServiceWiring(
                 core,
                 keyspace -> FileServices.create(keyspace, clock, secrets, policies, connected, votes),

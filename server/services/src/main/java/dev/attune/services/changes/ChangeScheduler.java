@@ -60,6 +60,10 @@ final class ChangeScheduler {
             LOG.info("event=scheduled-release environment={} change={}", due.environment(), due.id());
         } catch (AttuneException e) {
             // A transient failure leaves the change scheduled, and the next run tries again.
+            if (e.code() == ErrorCode.OVERLOADED) {
+                LOG.debug("event=scheduled-release-waits environment={} change={}", due.environment(), due.id(), e);
+                return;
+            }
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
             recordRefusal(due, e);
         }

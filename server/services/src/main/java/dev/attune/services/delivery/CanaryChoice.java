@@ -23,16 +23,18 @@ final class CanaryChoice {
         this.survey = survey;
     }
 
-    /** Returns why an application's traffic rules out a canary. */
+    /** Returns why an application's traffic rules out a canary. If the leader knows no instance, they may be reconnecting, so the vote decides. */
     Optional<String> findTrafficGap(String application) {
         if (survey == null) return Optional.empty();
-        return survey.getOrDefault(application, TrafficSurvey.Application.ABSENT)
-                .findGap();
+        return Optional.ofNullable(survey.get(application))
+                .filter(each -> each.instances() > 0)
+                .flatMap(TrafficSurvey.Application::findGap);
     }
 
     /** Returns whether the traffic of some application allows a canary. */
     boolean hasCandidate() {
         return survey == null
+                || survey.isEmpty()
                 || survey.keySet().stream()
                         .anyMatch(each -> findTrafficGap(each).isEmpty());
     }

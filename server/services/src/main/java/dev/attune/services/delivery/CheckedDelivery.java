@@ -1,33 +1,25 @@
 package dev.attune.services.delivery;
 
 import dev.attune.api.rollouts.ProtectedWrites;
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.config.instance.InstanceSummary;
-import dev.attune.config.release.Pointer;
-import dev.attune.config.settings.CompatibilityLevel;
+import dev.attune.config.release.RolloutLock;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.metrics.MetricsText;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
-import dev.attune.rollout.write.WriteDecision;
-import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
-import dev.attune.services.concurrent.CallerDeadline;
-import dev.attune.services.concurrent.Futures;
 import dev.attune.services.concurrent.WaitingWrites;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.InstanceDirectory;
-import dev.attune.services.instances.VoterPresence;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -44,10 +36,7 @@ import dev.attune.services.rollouts.RepeatedWrites;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.LocalVoters;
-import dev.attune.services.votes.Poll;
 import dev.attune.services.votes.VotePeers;
-import dev.attune.services.votes.VoterCensus;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,8 +44,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses how a write reaches the instances. Thread-safe; blocks. */
 public final class CheckedDelivery implements InstanceDelivery {
@@ -66,33 +56,47 @@ public final class CheckedDelivery implements InstanceDelivery {
     private static final String TOO_LARGE = "the changed files exceed " + (PROPOSAL_BYTES_MAX >> 20) + " MiB";
 
     private final KeyspaceClient store;
-    private final LocalVoters local;
-    private final VotePeers peers;
-    private final MemoryPool memory;
+    private final WriteVotes votes;
     private final WriteRollouts rollouts;
     private final CheckedWrite.Parts parts;
     private final WriteTurns turns;
+    private final CanaryTurn.Parts canaries;
     private final Supplier<TrafficSurvey> survey;
     private final WaitingWrites waiting = new WaitingWrites();
 
-    /** @param survey is first called by a write, because it depends on the services that use this delivery */
-    public CheckedDelivery(
+    /**
+     * The other parts of the node.
+     *
+     * @param keepAlive renews a lease
+     * @param survey is first called by a write, because it depends on the services that use this delivery
+     */
+    public record Dependencies(
             Keyspace keyspace,
+            LongFunction<CompletableFuture<Long>> keepAlive,
             InstanceDirectory instances,
-            LocalVoters local,
-            VotePeers peers,
             Audit audit,
             MemoryBudget memory,
-            Supplier<TrafficSurvey> survey) {
-        this.survey = survey;
-        this.store = new KeyspaceClient(keyspace);
-        this.local = local;
-        this.peers = peers;
-        this.memory = memory.rollouts();
-        this.rollouts = new WriteRollouts(store, instances, audit, this.memory, waiting);
+            Supplier<TrafficSurvey> survey) {}
+
+    public CheckedDelivery(Dependencies node, LocalVoters local, VotePeers peers) {
+        this(
+                node,
+                (parts, waiting) -> new PolledVotes(local, peers, parts, node.memory.rollouts(), waiting),
+                WriteTurns.TURN_MILLIS);
+    }
+
+    /** @param turnMillis how long a write waits for an earlier one before it fails with {@code OVERLOADED} */
+    CheckedDelivery(
+            Dependencies node, BiFunction<CheckedWrite.Parts, WaitingWrites, WriteVotes> votes, long turnMillis) {
+        this.survey = node.survey;
+        this.store = new KeyspaceClient(node.keyspace);
+        this.rollouts = new WriteRollouts(store, node.instances, node.audit, node.memory.rollouts(), waiting);
         this.parts = new CheckedWrite.Parts(
-                store, audit, new OpenWrites(store, rollouts), rollouts, new Semaphore(1), new DeliveryMetrics());
-        this.turns = new WriteTurns(store, parts.open(), rollouts, waiting);
+                store, node.audit, new OpenWrites(store, rollouts), rollouts, new Semaphore(1), new DeliveryMetrics());
+        this.votes = votes.apply(parts, waiting);
+        this.turns = new WriteTurns(store, parts.open(), rollouts, waiting, turnMillis);
+        this.canaries = new CanaryTurn.Parts(
+                new WriteQueue(node.keyspace, node.keepAlive), turns, new AffectedApplications(node.instances));
     }
 
     @Override
@@ -112,14 +116,24 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     @Override
     public PreparedWrite prepare(StoreView view, Order order) {
-        ReleaseGate.AdmittedPlan plan = order.plan();
+        if (order.isUrgent() || !Protection.mayQueue(order.plan())) return prepare(view, order, null);
+        CanaryTurn turn = new CanaryTurn(canaries, view, order);
         boolean isProtected = order.protection() == Protection.CANARY;
-        if (isProtected) turns.awaitCanariesOfFiles(view, plan);
+        if (isProtected || turn.isBlockedOrQueued()) turn.awaitFiles();
+        return turn.leaveAfter(prepare(view, order, isProtected ? turn : null));
+    }
+
+    /** @param canary null unless the write goes through a canary if it can */
+    private PreparedWrite prepare(StoreView view, Order order, @Nullable CanaryTurn canary) {
+        ReleaseGate.AdmittedPlan plan = order.plan();
         if (!order.isUrgent()) turns.awaitTurn(view, plan);
+        if (canary != null)
+            rollouts.findTuningStep(view, plan.environment(), plan.listLocks())
+                    .ifPresent(step -> turns.displace(view, plan, step));
         if (order.strategy() == WriteStrategy.IMMEDIATE || !plan.allowsVote())
             return new PreparedWrite(plan, toWrites(view, order), DeliveryStatus.NONE);
         InstanceScope scope = findScope(plan.files());
-        if (!mayHaveVoters(view, scope)) {
+        if (!votes.mayHaveVoters(view, scope)) {
             PlannedWrites unchecked = toWrites(view, order);
             RepeatedWrites.requireNew(view, order, unchecked);
             return new PreparedWrite(plan, unchecked, DeliveryStatus.NO_VOTERS);
@@ -133,99 +147,75 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (undoable.isEmpty() || (!upgraded && !plan.allowsRollout()))
             return new PreparedWrite(plan, writes, DeliveryStatus.NONE);
         ProposedWrite proposal = ProposedWrite.of(writes.operations(), view.revision());
-        if (isProtected) {
-            Optional<String> obstacle = findObstacleToCanary(view, order, scope, proposal);
-            if (obstacle.isEmpty()) return prepareCanary(view, order, scope, undoable.get(), proposal);
+        WriteVotes.Ballot ballot = new WriteVotes.Ballot(view, order, scope, undoable.get(), proposal);
+        if (canary != null) {
+            Optional<String> obstacle = findObstacleToCanary(ballot, canary);
+            if (obstacle.isEmpty()) return prepareCanary(ballot);
             RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + obstacle.get());
         }
         boolean votesInRollout =
                 order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX || !upgraded;
         if (votesInRollout && plan.allowsRollout()) {
             view.beforeWaiting();
-            warnOfUnannounced(view, scope);
+            votes.warnOfUnannounced(view, scope);
             return rollouts.prepare(view, order, scope, writes);
         }
-        return new PreparedWrite(
-                plan,
-                writes,
-                (all, onRefusal) -> waiting.run(
-                        order.isUrgent(),
-                        () -> check(view, order, scope, undoable.get(), proposal, write -> write.run(all, onRefusal))));
+        return new PreparedWrite(plan, writes, (all, onRefusal) -> votes.deliver(ballot, all, onRefusal));
     }
 
-    /** Returns why the write of a protected environment gets no canary. It may first wait for the canary of another write. */
-    private Optional<String> findObstacleToCanary(
-            StoreView view, Order order, InstanceScope scope, ProposedWrite proposal) {
-        ReleaseGate.AdmittedPlan plan = order.plan();
-        if (plan.files().stream()
-                .anyMatch(each -> each.pointer().map(Pointer::hold).isPresent()))
+    /** Returns why the write of a protected environment gets no canary. It may first wait for another write, or end a tuning step. */
+    private Optional<String> findObstacleToCanary(WriteVotes.Ballot ballot, CanaryTurn turn) {
+        StoreView view = ballot.view();
+        ReleaseGate.AdmittedPlan plan = ballot.order().plan();
+        List<RolloutLock> locks = plan.files().stream()
+                .flatMap(each -> each.pointer().stream())
+                .flatMap(pointer -> pointer.locks().stream())
+                .toList();
+        Optional<RolloutRecord> step = rollouts.findTuningStep(view, plan.environment(), locks);
+        if (locks.stream()
+                .anyMatch(lock -> step.isEmpty() || lock.rollout() != step.get().number()))
             return Optional.of("a rollout is changing other keys of the file");
-        if (proposal.measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
+        if (ballot.proposal().measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
         view.beforeWaiting();
-        CanaryChoice choice = new CanaryChoice(survey.get().run(scope).orElse(null));
-        boolean isShared = scope.application().isEmpty();
+        String application = ballot.scope().application();
+        CanaryChoice choice = new CanaryChoice(survey.get().run(ballot.scope()).orElse(null));
         if (!choice.hasCandidate())
-            return isShared
+            return application.isEmpty()
                     ? Optional.of("no application has enough instances and requests")
-                    : choice.findTrafficGap(scope.application()).map(gap -> scope.application() + " " + gap);
+                    : choice.findTrafficGap(application).map(gap -> application + " " + gap);
         // The stage gives every affected application a canary, also one whose traffic would not justify it.
-        turns.awaitCanaries(view, plan, each -> isShared || each.equals(scope.application()));
-        boolean restarts = plan.files().get(0).environment().restart();
-        return runDry(
-                scope,
-                proposal,
-                view.revision(),
-                (poll, votes) -> choice.findObstacle(votes, poll.listForecasts(), restarts));
+        turn.awaitApplications();
+        WriteVotes.DryRunResult result = votes.runDry(ballot.scope(), ballot.proposal(), view.revision());
+        Optional<String> obstacle = choice.findObstacle(
+                result.votes(),
+                result.forecasts(),
+                plan.files().get(0).environment().restart());
+        if (obstacle.isEmpty() && step.isPresent()) turns.displace(view, plan, step.get());
+        return obstacle;
     }
 
     /** The instances vote as on any write, so a refusal is as quick and leaves no rollout. */
-    private PreparedWrite prepareCanary(
-            StoreView view, Order order, InstanceScope scope, RolloutPlan plan, ProposedWrite proposal) {
-        PlannedWrites writes = rollouts.planCanary(view, order, survey.get().steps());
-        return new PreparedWrite(order.plan(), writes, (all, onRefusal) -> {
-            FleetTally votes = waiting.run(
-                    false, () -> check(view, order, scope, plan, proposal, write -> write.vote(all, onRefusal)));
-            long revision = view.commit(all.conditions(), all.operations());
+    private PreparedWrite prepareCanary(WriteVotes.Ballot ballot) {
+        PlannedWrites writes =
+                rollouts.planCanary(ballot.view(), ballot.order(), survey.get().steps());
+        return new PreparedWrite(ballot.order().plan(), writes, (all, onRefusal) -> {
+            FleetTally tally = votes.vote(ballot, all, onRefusal);
+            long revision = ballot.view().commit(all.conditions(), all.operations());
             return rollouts.toOpen(Objects.requireNonNull(writes.rollout()), revision)
-                    .afterVote(votes.countAgreed());
+                    .afterVote(tally.countAgreed());
         });
     }
 
-    private <T> T check(
-            StoreView view,
-            Order order,
-            InstanceScope scope,
-            RolloutPlan plan,
-            ProposedWrite proposal,
-            Function<CheckedWrite, T> run) {
-        memory.requireRoom(proposal.measure());
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
-        if (!order.isUrgent())
-            waiting.claim(listFiles(order.plan()), done).ifPresent(earlier -> WriteTurns.awaitLocal(view, earlier));
-        try (Poll poll = new Poll(
-                local,
-                peers,
-                scope,
-                proposal,
-                plan.restarts().scope(),
-                now -> new WriteDecision(
-                        chooseTimeouts(order, plan),
-                        view.seenApplications(),
-                        new FileReaders(store, proposal.listFiles())::includes,
-                        now))) {
-            return run.apply(new CheckedWrite(parts, view, order, plan, poll));
-        } finally {
-            done.complete(true);
-        }
-    }
-
-    /** One hung instance may take half of the caller's time. */
-    private WriteTimeouts chooseTimeouts(Order order, RolloutPlan plan) {
-        long voteMillis = CallerDeadline.limit(2 * plan.lostAfterMillis()) / 2;
-        return WriteTimeouts.of(
-                voteMillis,
-                order.isUrgent(),
-                store.compatibilityLevel().enables(CompatibilityLevel.Behavior.SILENCE_REFUSES));
+    @Override
+    public Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
+        if (Protection.classify(plan) != Protection.CANARY) return Optional.empty();
+        Set<String> others = canaries.applications().listConnected(view, listFiles(plan));
+        others.remove(governed);
+        if (others.isEmpty()) return Optional.empty();
+        CanaryChoice choice =
+                new CanaryChoice(survey.get().run(findScope(plan.files())).orElse(null));
+        if (others.stream().allMatch(each -> choice.findTrafficGap(each).isPresent())) return Optional.empty();
+        return Optional.of(WriteRollouts.planFirstStage(survey.get().steps()));
     }
 
     @Override
@@ -233,36 +223,15 @@ public final class CheckedDelivery implements InstanceDelivery {
         ProposedWrite proposal = ProposedWrite.of(writes, revision);
         if (proposal.measure() > PROPOSAL_BYTES_MAX) return DryRunVote.unchecked(TOO_LARGE);
         if (!store.supports(ClusterFeature.VOTE_QUERIES)) return DryRunVote.unchecked("not all nodes are upgraded");
-        return runDry(new InstanceScope(environment, ""), proposal, revision, (poll, votes) -> new DryRunTally(
-                        votes, poll.listForecasts(), listUnchecked(proposal, votes))
-                .toVote());
-    }
-
-    private <T> T runDry(
-            InstanceScope scope, ProposedWrite proposal, long revision, BiFunction<Poll, FleetTally, T> result) {
-        memory.requireRoom(proposal.measure());
-        return waiting.run(false, () -> {
-            try (Poll poll = new Poll(
-                    local,
-                    peers,
-                    scope,
-                    proposal,
-                    RestartScope.NONE,
-                    now -> new WriteDecision(
-                            WriteTimeouts.DRY_RUN,
-                            new HashSet<>(),
-                            new FileReaders(store, proposal.listFiles())::includes,
-                            now))) {
-                return result.apply(poll, poll.voteOnDryRun(revision).tally());
-            }
-        });
+        WriteVotes.DryRunResult result = votes.runDry(new InstanceScope(environment, ""), proposal, revision);
+        return new DryRunTally(result.votes(), result.forecasts(), listUnchecked(proposal, result.votes())).toVote();
     }
 
     /** Returns the affected applications without a vote. The owner of a public file often has no instances, and needs none. */
-    private Set<String> listUnchecked(ProposedWrite proposal, FleetTally votes) {
-        Set<String> applications = FleetRules.listUnvoted(votes, any -> true);
+    private Set<String> listUnchecked(ProposedWrite proposal, FleetTally tally) {
+        Set<String> applications = FleetRules.listUnvoted(tally, any -> true);
         for (Coordinate file : proposal.listFiles()) {
-            if (votes.agreed().containsKey(file.application()) || applications.contains(file.application())) continue;
+            if (tally.agreed().containsKey(file.application()) || applications.contains(file.application())) continue;
             boolean shared = store.one(
                             FileSettings.key(file.environment(), file.application(), file.file()), ReadLevel.STALE)
                     .map(stored -> FileSettings.decode(stored.value()).shared())
@@ -286,28 +255,6 @@ public final class CheckedDelivery implements InstanceDelivery {
         return rollouts.endReplaced(view, order, order.plan().toWrites());
     }
 
-    /** An announcement saves the query, but a missing one proves nothing. */
-    private boolean mayHaveVoters(StoreView view, InstanceScope scope) {
-        if (local.findPresence(scope) != VoterPresence.NONE
-                || !view.seenApplications().isEmpty()
-                || view.firstKey(InstanceSummary.range(scope)).isPresent()) return true;
-        VoterCensus census = peers.census();
-        VoterCensus.Count count = view.awaitOrAssume(() -> census.count(scope), census.predictEmpty());
-        if (count.withVoters().isEmpty()) Poll.warnOfSilence(count.silent());
-        return !count.withVoters().isEmpty();
-    }
-
-    /** A rollout finds only the instances of nodes that hold a lease. */
-    private void warnOfUnannounced(StoreView view, InstanceScope scope) {
-        VoterCensus.Count count = Futures.await(peers.census().count(scope));
-        Poll.warnOfSilence(count.silent());
-        for (String node : count.withVoters())
-            if (view.get(InstanceSummary.nodeKey(node)).isEmpty())
-                RequestWarnings.add(
-                        WarningCode.NOT_CHECKED,
-                        "the instances on node " + node + " have just connected, and may not have checked the release");
-    }
-
     /** Only a public file can reach another application. */
     private static InstanceScope findScope(List<FileSnapshot> files) {
         Coordinate first = files.get(0).file();
@@ -317,7 +264,7 @@ public final class CheckedDelivery implements InstanceDelivery {
         return new InstanceScope(first.environment(), first.application());
     }
 
-    private static List<Coordinate> listFiles(ReleaseGate.AdmittedPlan plan) {
+    static List<Coordinate> listFiles(ReleaseGate.AdmittedPlan plan) {
         return plan.files().stream().map(FileSnapshot::file).toList();
     }
 }

@@ -1,41 +1,30 @@
 package dev.attune.services.delivery;
 
-import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.RolloutLock;
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
-import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
-import dev.attune.rollout.plan.FileMove;
-import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.concurrent.WaitingWrites;
-import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.services.rollouts.RecentRollouts;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.store.WatchSpec;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Lets a write wait until the earlier ordinary write of its files has ended. Each wait ends the attempt. Thread-safe; blocks. */
 final class WriteTurns {
     // With a vote and its reports after it, a response still comes within the ten seconds that released clients allow.
-    private static final long TURN_MILLIS = 4_000;
+    static final long TURN_MILLIS = 4_000;
     // Most writes are confirmed within milliseconds, and need not be replaced.
     private static final long URGENT_MILLIS = 1_000;
 
@@ -43,8 +32,11 @@ final class WriteTurns {
     private final OpenWrites open;
     private final WriteRollouts rollouts;
     private final WaitingWrites waiting;
+    private final long turnMillis;
 
-    WriteTurns(KeyspaceClient store, OpenWrites open, WriteRollouts rollouts, WaitingWrites waiting) {
+    /** @param turnMillis how long the attempts of an ordinary write wait in all */
+    WriteTurns(KeyspaceClient store, OpenWrites open, WriteRollouts rollouts, WaitingWrites waiting, long turnMillis) {
+        this.turnMillis = turnMillis;
         this.store = store;
         this.open = open;
         this.rollouts = rollouts;
@@ -59,50 +51,6 @@ final class WriteTurns {
             awaitRecord(view, RolloutKeys.record(plan.environment(), number));
     }
 
-    /**
-     * Waits for the protected writes that have one of the plan's files, or a canary that could be confused with its own. Guards cannot tell which
-     * of two writes has harmed an application.
-     *
-     * @param needsCanary whether the plan could get a canary in an application
-     */
-    void awaitCanaries(StoreView view, ReleaseGate.AdmittedPlan plan, Predicate<String> needsCanary) {
-        // A pending rollout has no targets yet, and one of a public file may get them in any application.
-        awaitProtectedWrites(
-                view,
-                plan,
-                running -> running.record().phase() == Phase.PENDING
-                        || running.record().plan().files().stream()
-                                .anyMatch(each -> needsCanary.test(each.file().application()))
-                        || running.targets().keySet().stream()
-                                .map(InstanceRef::application)
-                                .anyMatch(needsCanary));
-    }
-
-    /** Waits for the protected writes that have one of the plan's files. */
-    void awaitCanariesOfFiles(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        awaitProtectedWrites(view, plan, running -> false);
-    }
-
-    private void awaitProtectedWrites(StoreView view, ReleaseGate.AdmittedPlan plan, Predicate<Rollout> sharesCanary) {
-        Set<Coordinate> files = plan.files().stream().map(FileSnapshot::file).collect(Collectors.toSet());
-        for (RolloutRecord each : RecentRollouts.list(view, plan.environment())) {
-            if (!each.plan().isProtectedWrite() || each.phase().isEnd()) continue;
-            Rollout running = Rollout.decode(
-                    view.get(RolloutKeys.record(plan.environment(), each.number()))
-                            .orElseThrow(view::outdated),
-                    view.range(RolloutKeys.instances(plan.environment(), each.number())));
-            boolean overlaps = each.plan().files().stream().map(FileMove::file).anyMatch(files::contains)
-                    || sharesCanary.test(running);
-            if (!overlaps) continue;
-            if (awaitChange(view, RolloutKeys.record(plan.environment(), each.number()), false)) throw view.outdated();
-            throw new AttuneException(
-                    ErrorCode.OVERLOADED,
-                    ProtectedWrites.WAITS + " (rollout " + each.number() + " by "
-                            + each.plan().author()
-                            + "). Try again when it has ended, or replace it with a rollback or --strategy immediate.");
-        }
-    }
-
     /** See {@link CheckedDelivery#handOverOpenWrite}. */
     void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {
         Bytes record = findOpenWrite(plan).orElse(null);
@@ -111,9 +59,19 @@ final class WriteTurns {
         throw view.outdated();
     }
 
+    /** Rolls a staged tuning step back, or waits for one that ends within seconds. Either ends the attempt. */
+    void displace(StoreView view, ReleaseGate.AdmittedPlan plan, RolloutRecord step) {
+        view.beforeWaiting();
+        boolean isStaged = step.plan().strategy() instanceof Strategy.Progressive
+                && (step.phase() == Phase.PENDING || step.phase() == Phase.STAGE);
+        if (!isStaged) awaitRecord(view, RolloutKeys.record(plan.environment(), step.number()));
+        rollouts.endTuningStep(view, plan, step.number());
+        throw view.outdated();
+    }
+
     /** Waits until the record of an earlier write changes. */
     void awaitRecord(StoreView view, Bytes record) {
-        endAttempt(view, awaitChange(view, record, false));
+        endAttempt(view, awaitChange(view, record));
     }
 
     /** Waits for a write of this node that is still collecting its votes. */
@@ -133,6 +91,11 @@ final class WriteTurns {
                 .map(lock -> OpenWrites.toKey(plan.environment(), lock.rollout()));
     }
 
+    /** Waits until a key changes. Returns false if the time is over first. */
+    boolean awaitChange(StoreView view, Bytes key) {
+        return awaitChange(view, key, false);
+    }
+
     private boolean awaitChange(StoreView view, Bytes key, boolean urgent) {
         view.beforeWaiting();
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
@@ -142,7 +105,7 @@ final class WriteTurns {
             return true;
         });
         try (watch) {
-            return waiting.run(urgent, () -> await(view, changed, urgent ? URGENT_MILLIS : TURN_MILLIS));
+            return waiting.run(urgent, () -> await(view, changed, urgent ? URGENT_MILLIS : turnMillis));
         }
     }
 

@@ -3,6 +3,9 @@
  *
  * <p>{@link dev.attune.services.delivery.CheckedDelivery} chooses the strategy, and {@code CheckedWrite} has the
  * sequence. Only a write whose outcome stays open, or that restarts instances, becomes a rollout.
+ *
+ * <p>In a protected environment, writes wait for each other's canaries in the order of arrival: {@code CanaryTurn} decides, and {@code WriteQueue}
+ * stores the order.
  */
 @NullMarked
 package dev.attune.services.delivery;

@@ -3,8 +3,10 @@ package dev.attune.services.pipeline;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.Stage;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The part of a delivery that involves the instances. The {@link WritePipeline} calls it on worker threads; the methods block. */
@@ -70,6 +72,11 @@ public interface InstanceDelivery {
 
     /** Returns the writes of an order, and how to commit them. Writes nothing. */
     PreparedWrite prepare(StoreView view, Order order);
+
+    /** Returns the stage that must precede those of the rollout policy of {@code governed}, because the plan reaches another protected application. */
+    default Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
+        return Optional.empty();
+    }
 
     /** Asks the instances about writes that were planned at this revision and will not be committed. */
     DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision);

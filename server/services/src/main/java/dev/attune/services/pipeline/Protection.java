@@ -20,13 +20,25 @@ public enum Protection {
 
     /** Classifies a write that names no strategy. */
     static Protection of(ReleaseGate.AdmittedPlan plan) {
+        Protection protection = classify(plan);
+        return protection == CANARY && plan.findPolicy().isPresent() ? NONE : protection;
+    }
+
+    /** Classifies a write for the applications without a rollout policy. */
+    public static Protection classify(ReleaseGate.AdmittedPlan plan) {
         if (!plan.files().get(0).environment().delivery().protect()
                 || !plan.allowsVote()
                 || !plan.allowsRollout()
                 || isRepair(plan)) return NONE;
         if (turnsOff(plan.unwrap())) return TURNS_OFF;
-        boolean canWait = !plan.metadata().has(Exemption.CANARY) && !CallerDeadline.isSet();
-        return canWait && plan.findPolicy().isEmpty() ? CANARY : NONE;
+        return mayQueue(plan) ? CANARY : NONE;
+    }
+
+    /** Returns whether the environment is protected, and the writer can wait for minutes. */
+    public static boolean mayQueue(ReleaseGate.AdmittedPlan plan) {
+        return plan.files().get(0).environment().delivery().protect()
+                && !plan.metadata().has(Exemption.CANARY)
+                && !CallerDeadline.isSet();
     }
 
     private static boolean isRepair(ReleaseGate.AdmittedPlan plan) {

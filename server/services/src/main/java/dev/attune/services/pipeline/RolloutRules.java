@@ -342,6 +342,7 @@ final class RolloutRules {
                 .map(each -> GuardTexts.of(each.guards()));
         String guards = borrowed.orElseGet(() -> GuardTexts.of(policy.guards()));
         return new PolicyRollout(
+                policy.metadata().app(),
                 policy.metadata().name(),
                 key,
                 PolicyRollout.strategy(policy, !guards.isEmpty()),

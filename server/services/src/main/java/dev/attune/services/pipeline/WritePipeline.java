@@ -8,6 +8,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.Stage;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
@@ -24,6 +25,7 @@ import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -254,6 +256,11 @@ public final class WritePipeline {
                 view, batch, Set.of(), merges ? VersionMerger.Mode.ORDINARY : VersionMerger.Mode.EXCLUSIVE);
         delivery.handOverOpenWrite(view, plan);
         return plan;
+    }
+
+    /** See {@link InstanceDelivery#planProtectedStage}. */
+    public Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
+        return delivery.planProtectedStage(view, plan, governed);
     }
 
     /** Returns the writes of a batch on the newest state, for a caller that does not retry. */

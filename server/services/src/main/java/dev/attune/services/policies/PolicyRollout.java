@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 /**
  * The rollout that a rollout policy prescribes for a change of its keys.
  *
+ * @param application the application that owns the policy
  * @param policy the name of the policy
  * @param key the first changed key that the policy covers
  * @param guards the text of the guards that evaluate the stages; empty for none
@@ -24,7 +25,13 @@ import java.util.function.Predicate;
  * @param lostGuards the tuning policy in {@code guardsFrom} if it does not exist; otherwise empty
  */
 public record PolicyRollout(
-        String policy, String key, Strategy.Progressive strategy, String guards, boolean restart, String lostGuards) {
+        String application,
+        String policy,
+        String key,
+        Strategy.Progressive strategy,
+        String guards,
+        boolean restart,
+        String lostGuards) {
     private static final long PHASE_MILLIS = 30_000;
     private static final long STAGE_MILLIS = 180_000;
     private static final int BASIS_POINTS = 10_000;

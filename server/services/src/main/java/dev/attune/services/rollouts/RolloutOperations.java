@@ -29,6 +29,7 @@ import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
@@ -142,8 +143,14 @@ public final class RolloutOperations {
                     : pipeline.admitDuringRollout(view, batch, false);
             reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
+            Optional<PolicyRollout> policy = given ? Optional.empty() : plan.findPolicy();
             RolloutRequest chosen = RestartDefaults.apply(
-                    reads, environment, given ? request : applyPolicy(environment, request, plan.findPolicy()));
+                    reads, environment, given ? request : applyPolicy(environment, request, policy));
+            Optional<Stage> first = policy.flatMap(each -> pipeline.planProtectedStage(view, plan, each.application()));
+            if (first.isPresent()) {
+                chosen = chosen.startingWith(first.get());
+                load = load.with(number -> WriteRollouts.markFirstStage(environment, number));
+            }
             checkGuards(environment, load, chosen.guards(), checked);
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
             if (request.taken() == RolloutRequest.Taken.QUEUE)

@@ -3,6 +3,7 @@ package dev.attune.services.rollouts;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.policies.PolicyRollout;
@@ -55,6 +56,19 @@ public record RolloutRequest(
     /** Returns this request with its final strategy and restarts. */
     RolloutRequest with(Strategy chosen, RestartPlan plan) {
         return new RolloutRequest(Choice.GIVEN, chosen, message, webhook, lostAfterMillis, taken, guards, plan);
+    }
+
+    /** Returns this request, which must be staged, with another stage before the others. */
+    RolloutRequest startingWith(Stage first) {
+        return new RolloutRequest(
+                choice,
+                ((Strategy.Progressive) strategy).startingWith(first),
+                message,
+                webhook,
+                lostAfterMillis,
+                taken,
+                guards,
+                restarts);
     }
 
     /** What to do if another rollout has locked one of the files. */

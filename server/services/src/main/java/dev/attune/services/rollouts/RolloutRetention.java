@@ -58,6 +58,7 @@ final class RolloutRetention {
             deletes.add(Operation.Delete.of(RolloutKeys.record(each.environment(), each.number())));
             deletes.add(Operation.Delete.of(RolloutKeys.verdict(each.environment(), each.number())));
             deletes.add(Operation.Delete.of(RolloutKeys.guards(each.environment(), each.number())));
+            deletes.add(Operation.Delete.of(RolloutKeys.firstGuards(each.environment(), each.number())));
         }
         return deletes;
     }

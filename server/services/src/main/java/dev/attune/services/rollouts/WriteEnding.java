@@ -17,6 +17,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -113,6 +114,26 @@ final class WriteEnding {
     /** Plans the end of the rollouts that an urgent write replaces. Their other files return to their earlier releases. */
     Transition.Part planReplacement(
             StoreView view, ReleaseGate.AdmittedPlan plan, PlannedWrites writes, Set<Long> replaced) {
+        String reason = "an urgent write by " + plan.metadata().author() + " replaced it";
+        return planReplacement(view, plan, writes.moves(), replaced, reason);
+    }
+
+    /** Plans the rollback of a tuning step, after which a write is planned again. */
+    Transition.Part planGivingWay(StoreView view, ReleaseGate.AdmittedPlan plan, long step) {
+        return planReplacement(
+                view,
+                plan,
+                List.of(),
+                Set.of(step),
+                StepCause.GAVE_WAY.encode() + plan.metadata().author());
+    }
+
+    private Transition.Part planReplacement(
+            StoreView view,
+            ReleaseGate.AdmittedPlan plan,
+            List<PlannedWrites.Move> moves,
+            Set<Long> replaced,
+            String reason) {
         List<Transition.Part> parts = new ArrayList<>();
         Set<Coordinate> files = new LinkedHashSet<>();
         List<RolloutRecord> stopped = new ArrayList<>();
@@ -121,13 +142,13 @@ final class WriteEnding {
                     view.get(RolloutKeys.record(plan.environment(), number)).orElseThrow(view::outdated);
             RolloutRecord running = RolloutRecordCodec.decodeRecord(stored.value());
             if (running.phase() != Phase.QUEUED) running.plan().files().forEach(each -> files.add(each.file()));
-            RolloutRecord ended = toReplaced(running, plan.metadata().author());
+            RolloutRecord ended = toReplaced(running, reason);
             parts.add(planEnd(stored, ended, plan.metadata().author()));
             if (!running.phase().isUndo()) stopped.add(ended);
         }
         parts.add(new Transition.Part(List.of(), StoppedWrite.planRecords(view, stopped, StopCause.PERSON)));
         Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();
-        writes.moves().forEach(each -> urgent.put(each.file(), each));
+        moves.forEach(each -> urgent.put(each.file(), each));
         for (Coordinate file : files) {
             PlannedWrites.Move own = urgent.get(file);
             if (own != null && !(own.plan() instanceof FilePlan.Unchanged)) continue;
@@ -142,14 +163,14 @@ final class WriteEnding {
         return join(parts);
     }
 
-    private RolloutRecord toReplaced(RolloutRecord running, String author) {
+    private RolloutRecord toReplaced(RolloutRecord running, String reason) {
         boolean used = running.plan().isPublished()
                 || running.phase() == Phase.STAGE
                 || running.phase() == Phase.DO_COMMIT
                 || running.phase() == Phase.ROLLING_BACK;
         return running.movedTo(
                 used ? Phase.ROLLED_BACK : Phase.ABORTED,
-                running.phase().isUndo() ? running.reason() : "an urgent write by " + author + " replaced it",
+                running.phase().isUndo() ? running.reason() : reason,
                 audit.millis());
     }
 

@@ -2,7 +2,10 @@ package dev.attune.services.rollouts;
 
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Excerpts;
+import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.RolloutLock;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.health.bake.CanaryRule;
@@ -12,6 +15,7 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.Deadlines;
@@ -189,6 +193,39 @@ public final class WriteRollouts {
         List<Operation> records = new ArrayList<>(counter.store(createRecord(counter, order, plan)));
         records.add(Operation.Put.of(RolloutKeys.guards(environment, counter.next()), CANARY_GUARDS));
         return writes.with(List.of(counter.unchanged()), records).byRollout(new RolloutId(environment, counter.next()));
+    }
+
+    /** Returns the protected stage that precedes those of a rollout policy; see {@link Strategy.Progressive#mayBeProtected}. */
+    public static Stage planFirstStage(Steps steps) {
+        return Stage.count(1, steps.times(CanaryRule.STAGE_STEPS), false);
+    }
+
+    static Operation markFirstStage(String environment, long number) {
+        return Operation.Put.of(RolloutKeys.firstGuards(environment, number), CANARY_GUARDS);
+    }
+
+    /** Returns the rollout of a tuning step that holds one of these locks. */
+    public Optional<RolloutRecord> findTuningStep(StoreView view, String environment, List<RolloutLock> locks) {
+        return locks.stream()
+                .filter(lock -> !lock.isOfWrite())
+                .flatMap(lock -> view.get(RolloutKeys.record(environment, lock.rollout())).stream())
+                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
+                .filter(record -> isTuned(view, record.plan().files().get(0)))
+                .findFirst();
+    }
+
+    private static boolean isTuned(StoreView view, FileMove move) {
+        return move.after() > move.before()
+                && view.get(FileKeys.release(move.file(), move.after()))
+                        .filter(stored -> StoredRelease.decode(stored).release().kind() == ReleaseKind.TUNING)
+                        .isPresent();
+    }
+
+    /** Rolls a tuning step back for the sake of a write, or ends the attempt if the step has moved on. */
+    public void endTuningStep(StoreView view, ReleaseGate.AdmittedPlan plan, long number) {
+        Transition.Part end = endings.planGivingWay(view, plan, number);
+        if (!store.run(new Operation.Txn(end.compares(), end.writes(), List.of()))
+                .succeeded()) throw view.outdated();
     }
 
     private boolean hasVoters(StoreView view, InstanceScope scope, List<FileSnapshot> files) {

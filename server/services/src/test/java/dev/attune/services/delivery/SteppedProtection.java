@@ -1,88 +1,163 @@
 package dev.attune.services.delivery;
 
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.http.RequestIdentity;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.rules.FleetTally;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.concurrent.WaitingWrites;
+import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
-import dev.attune.services.pipeline.Protection;
 import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.services.rollouts.WriteRollouts;
+import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.signals.series.Steps;
-import java.lang.reflect.Proxy;
+import dev.attune.store.Command;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Delivers writes like {@link CheckedDelivery}, with its turns and its canary rollouts, but without a vote. Every application has enough traffic
- * for a stage. A write returns when its rollout is stored, and fails at once if it would have to wait.
+ * The product's {@link CheckedDelivery}, with instances that accept every write. The traffic is unknown, so every application gets a stage. A
+ * write returns when its rollout is stored, and fails at once if it would have to wait.
  */
 public final class SteppedProtection implements InstanceDelivery {
-    /** The message of a write that would have to wait. */
-    public static final String WAITS = "the write waits for its turn";
-
-    private final WriteRollouts rollouts;
-    private final WriteTurns turns;
+    private final Keyspace keyspace;
+    private final Set<Long> renewed = ConcurrentHashMap.newKeySet();
+    private final InstanceDelivery delivery;
 
     public SteppedProtection(Keyspace keyspace, InstanceDirectory instances, Audit audit) {
-        KeyspaceClient store = new KeyspaceClient(keyspace);
-        WaitingWrites waiting = new WaitingWrites();
-        rollouts =
-                new WriteRollouts(store, instances, audit, MemoryBudget.ofHeap().rollouts(), waiting);
-        turns = new WriteTurns(
-                new KeyspaceClient(refuseWatches(keyspace)), new OpenWrites(store, rollouts), rollouts, waiting);
-    }
-
-    /** A write waits by watching the record of the earlier one. */
-    private static Keyspace refuseWatches(Keyspace keyspace) {
-        return (Keyspace) Proxy.newProxyInstance(
-                Keyspace.class.getClassLoader(), new Class<?>[] {Keyspace.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("watch"))
-                        throw new AttuneException(ErrorCode.FAILED_PRECONDITION, WAITS);
-                    return method.invoke(keyspace, arguments);
-                });
+        this.keyspace = keyspace;
+        var node = new CheckedDelivery.Dependencies(
+                keyspace, this::keepAlive, instances, audit, MemoryBudget.ofHeap(), UnknownTraffic::new);
+        this.delivery = new CheckedDelivery(node, (parts, waiting) -> new AcceptingVotes(), 0);
     }
 
     @Override
     public Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        return rollouts.selectWrites(view, plan);
+        return delivery.findWritesInFlight(view, plan);
     }
 
     @Override
     public void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        turns.awaitTurn(view, plan);
+        failAtOnce(() -> {
+            delivery.awaitTurn(view, plan);
+            return plan;
+        });
     }
 
     @Override
     public void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        turns.handOverOpenWrite(view, plan);
+        delivery.handOverOpenWrite(view, plan);
     }
 
     @Override
     public PreparedWrite prepare(StoreView view, Order order) {
-        ReleaseGate.AdmittedPlan plan = order.plan();
-        if (order.protection() == Protection.CANARY) turns.awaitCanariesOfFiles(view, plan);
-        if (!order.isUrgent()) turns.awaitTurn(view, plan);
-        PlannedWrites direct = rollouts.endReplaced(view, order, plan.toWrites());
-        if (order.protection() != Protection.CANARY
-                || rollouts.describe(view, order, direct).isEmpty())
-            return new PreparedWrite(plan, direct, DeliveryStatus.NONE);
-        turns.awaitCanaries(view, plan, plan.files().get(0).file().application()::equals);
-        return new PreparedWrite(plan, rollouts.planCanary(view, order, Steps.DEFAULT), DeliveryStatus.NONE);
+        PreparedWrite write = failAtOnce(() -> delivery.prepare(view, order));
+        PreparedWrite.Committer committer = write.committer();
+        if (committer == null) return write;
+        // The CLI would wait for an open outcome.
+        return new PreparedWrite(
+                write.plan(),
+                write.writes(),
+                (all, onRefusal) ->
+                        DeliveryStatus.NONE.at(committer.commit(all, onRefusal).revision()));
+    }
+
+    @Override
+    public Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
+        return delivery.planProtectedStage(view, plan, governed);
+    }
+
+    /** The CLI would retry {@code OVERLOADED}. */
+    private static <T> T failAtOnce(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.OVERLOADED || RequestIdentity.find().isEmpty()) throw e;
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override
     public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
         return DryRunVote.NO_VOTERS;
+    }
+
+    private CompletableFuture<Long> keepAlive(long lease) {
+        renewed.add(lease);
+        return CompletableFuture.completedFuture(0L);
+    }
+
+    public void forgetRenewals() {
+        renewed.clear();
+    }
+
+    /** Expires the tickets of the waiting writes that were not retried since {@link #forgetRenewals}. */
+    public void expireTickets(String environment) {
+        KeyRange tickets = KeyRange.prefix(WriteQueue.toKey(environment, ""));
+        for (KeyValue each : new KeyspaceClient(keyspace).range(tickets, ReadLevel.LINEARIZABLE))
+            if (!renewed.contains(each.leaseId()))
+                keyspace.write(new Command.RevokeLease(each.leaseId())).join();
+    }
+
+    private static final class UnknownTraffic implements TrafficSurvey {
+        @Override
+        public Steps steps() {
+            return Steps.DEFAULT;
+        }
+
+        @Override
+        public Optional<Map<String, Application>> run(InstanceScope scope) {
+            return Optional.empty();
+        }
+    }
+
+    private static final class AcceptingVotes implements WriteVotes {
+        @Override
+        public boolean mayHaveVoters(StoreView view, InstanceScope scope) {
+            return true;
+        }
+
+        @Override
+        public void warnOfUnannounced(StoreView view, InstanceScope scope) {}
+
+        @Override
+        public DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision) {
+            return new DryRunResult(accept(scope), List.of());
+        }
+
+        @Override
+        public FleetTally vote(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal) {
+            return accept(ballot.scope());
+        }
+
+        @Override
+        public DeliveryStatus deliver(
+                Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal) {
+            return DeliveryStatus.NONE.at(ballot.view().commit(writes.conditions(), writes.operations()));
+        }
+
+        private static FleetTally accept(InstanceScope scope) {
+            return new FleetTally(Map.of(scope.application(), 2), List.of(), 0, "");
+        }
     }
 }

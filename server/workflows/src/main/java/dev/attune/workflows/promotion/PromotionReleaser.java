@@ -6,6 +6,7 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -195,6 +196,8 @@ final class PromotionReleaser {
                     .number();
             return Delivered.atOnce(plan.toResponse("rollout-started", id, rollout, withdrawn));
         } catch (AttuneException e) {
+            // Clients keep waiting only if the message begins with these words.
+            if (String.valueOf(e.getMessage()).startsWith(ProtectedWrites.WAITS)) throw e;
             throw new AttuneException(e.code(), "The promotion is stored as change " + id + ". " + e.getMessage(), e);
         }
     }

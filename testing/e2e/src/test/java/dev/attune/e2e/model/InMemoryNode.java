@@ -19,6 +19,7 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Release;
@@ -89,10 +90,12 @@ final class InMemoryNode {
     private final AuditIndex auditIndex = WriteLabels.createIndex();
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
     final SteppedRollouts rollouts = new SteppedRollouts(store, audit, clock).choosingCanariesFrom(directory);
+    final SteppedProtection protection = new SteppedProtection(keyspace, directory, audit);
     final SteppedPolicy policy;
 
     final HistoryService history;
     final RolloutService rolloutService;
+    final ChangeService changes;
     private final Secrets secrets;
     private final InstanceDelivery delivery;
     private final Map<Instance, Long> reported = new EnumMap<>(Instance.class);
@@ -101,9 +104,7 @@ final class InMemoryNode {
 
     /** @param protects whether a protected environment gets canary stages; see {@link SteppedProtection} */
     InMemoryNode(DirectCaller requests, Secrets secrets, ScheduledExecutorService timer, boolean protects) {
-        this.delivery = protects
-                ? new SteppedProtection(keyspace, directory, audit)
-                : SteppedRollouts.createDelivery(keyspace, clock);
+        this.delivery = protects ? protection : SteppedRollouts.createDelivery(keyspace, clock);
         this.requests = requests;
         this.secrets = secrets;
         FileServices files = createFileServices(keyspace);
@@ -130,13 +131,13 @@ final class InMemoryNode {
                         new TuningMetrics(),
                         clock));
         rolloutService = parts.rollouts();
+        changes = new ChangeService(store, files.pipeline(), parts.service(), audit, clock);
         rollouts.startQueuedThrough(files.pipeline());
         mount(files, parts);
     }
 
     private void mount(FileServices files, RolloutParts parts) {
         SettingsService settings = new SettingsService(store, audit);
-        ChangeService changes = new ChangeService(store, files.pipeline(), parts.service(), audit, clock);
         new FileRoutes(files.reader()).mount(routes);
         new PublishRoutes(files.publisher(), files.reader()).mount(routes);
         new CanaryRoutes(files.canaries(), files.reader()).mount(routes);
@@ -278,6 +279,10 @@ final class InMemoryNode {
 
     private static Coordinate locate(App app) {
         return new Coordinate(ENVIRONMENT, app.toString(), "default", app.file);
+    }
+
+    boolean hasKey(Bytes key) {
+        return store.one(key, ReadLevel.LINEARIZABLE).isPresent();
     }
 
     /** Moves the rollouts on as far as they go, with instances that apply everything. */

@@ -3,12 +3,12 @@ package dev.attune.e2e.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
-import dev.attune.services.delivery.SteppedProtection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +137,12 @@ final class ProtectedSequence {
     }
 
     private void requireWaiting(Response response) {
-        assertThat(response.text()).as("the response").contains(SteppedProtection.WAITS);
+        assertThat(response.text())
+                .as("the response")
+                .contains(isProtected ? ProtectedWrites.WAITS : "is still being delivered");
+        // The writer gives up.
+        node.protection.forgetRenewals();
+        node.protection.expireTickets(InMemoryNode.ENVIRONMENT);
         events.accept("waited");
     }
 

@@ -3,7 +3,6 @@ package dev.attune.e2e.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.harness.junit.RunScope;
-import dev.attune.services.delivery.SteppedProtection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,24 +39,5 @@ class ProtectionModelTest {
                 failures.size() + " of " + sequences + " sequences from seed " + first + " failed: " + counts);
         assertThat(failures).isEmpty();
         assertThat(counts).containsKeys("staged", "waited", "passed", "failed", "merged", "replaced");
-    }
-
-    @Test
-    void stageOfAPublicFileWithoutTargetsYet_delaysTheStageOfAnotherApplication(@TempDir Path directory)
-            throws Exception {
-        try (SequenceRunner runner = new SequenceRunner(directory)) {
-            InMemoryNode node = runner.createProtectingNode();
-            String shared = "/apps/platform/files/shared.yaml";
-            String own = ProtectedFile.SHOP.toPath();
-            node.send("ann", "PUT", shared, "timeout: 1").requireSuccess();
-            node.send("ann", "PUT", shared + "/settings", "{\"public\": true}").requireSuccess();
-            node.send("ann", "PUT", own, "attune.import: platform/shared.yaml\na: 1")
-                    .requireSuccess();
-            node.send("ann", "PUT", "/settings", "{\"protect\": true}").requireSuccess();
-            node.stopSettling();
-            node.send("ann", "PUT", shared + "/keys/timeout", "2").requireSuccess();
-
-            assertThat(node.send("bob", "PUT", own + "/keys/a", "2").text()).isEqualTo(SteppedProtection.WAITS);
-        }
     }
 }

@@ -6,13 +6,20 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.BoundRecord;
 import dev.attune.client.config.Config;
+import dev.attune.e2e.cluster.EarlierVersions;
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
+import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
+import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.signal.Measurement;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,6 +95,66 @@ final class ProtectedEnvironmentIT {
         assertThat(harmful.text()).contains("stopped on the canary");
         assertThat(ok("get " + file)).contains("banner=hello", "status=200");
         assertThat(harmed).filteredOn(each -> each.startsWith("shared/")).hasSize(1);
+    }
+
+    @Test
+    @OnlyInLongRun
+    void fiveWritesOfTheLastReleasesCli_throughDifferentNodes_keepTheirOrder(@TempDir Path directory) throws Exception {
+        List<Path> released = EarlierVersions.listLibraries();
+        String classPath = released.get(released.size() - 1) + "/*";
+        start("queued", 3);
+        String file = awaitBusy("queued");
+        List<RunningProcess> writers = new ArrayList<>();
+        try {
+            for (int i = 0; i < 5; i++) {
+                RunningProcess writer = ProcessLauncher.java(
+                                ProcessLauncher.FAST_START, classPath, "dev.attune.cli.AttuneCli")
+                        .arguments("set", file, "banner", "edit" + i)
+                        .environment("ATTUNE_ENDPOINTS", cluster.endpoints().get(i % 3))
+                        .environment("ATTUNE_TOKEN", cluster.token())
+                        .environment("HOME", directory.toString())
+                        .errors(directory.resolve("writer" + i))
+                        .start();
+                writers.add(writer);
+                await().atMost(Duration.ofMinutes(1)).until(() -> hasArrived(writer));
+            }
+            for (RunningProcess each : writers)
+                assertThat(each.awaitExit(Duration.ofMinutes(2)))
+                        .as(each.errors())
+                        .isZero();
+        } finally {
+            writers.forEach(RunningProcess::close);
+        }
+
+        for (int i = 0; i < 5; i++)
+            assertThat(ok("get " + file + " --release " + (i + 2))).contains("banner=edit" + i);
+    }
+
+    private static boolean hasArrived(RunningProcess writer) throws IOException {
+        return writer.errors().contains(STAGE) || writer.errors().contains("waiting: ");
+    }
+
+    @Test
+    @OnlyInLongRun
+    void rolloutPolicyOfANeighbor_leavesTheCanaryInPlace(@TempDir Path source) throws Exception {
+        start("governed", 2);
+        start("neighbor", 3);
+        String policy =
+                """
+                kind: RolloutPolicy
+                metadata: {name: own, app: governed}
+                spec: {match: {keys: [banner]}, stages: [100%], stage: {minTime: 1s}, bake: 0s}
+                """;
+        attune.ok(policy, "put", "prod/governed/own.policy", "-f", "-", "--strategy", "checked");
+        awaitBusy("neighbor");
+        for (String each : List.of("governed", "neighbor"))
+            Files.writeString(
+                    Files.createDirectories(source.resolve(each + "/default")).resolve("app.properties"),
+                    "status=" + (each.equals("neighbor") ? 500 : 200) + "\nbanner=hello\nfeature=true\n");
+
+        assertThat(attune.refused("", "apply", "prod", source.toString(), "--wait"))
+                .contains("Rollout policy own applies", "stopped on the canary neighbor/");
+        assertThat(harmed).filteredOn(each -> each.startsWith("neighbor/")).hasSize(1);
     }
 
     @Test

@@ -168,6 +168,8 @@ final class ClimbWriter {
             boolean unguarded = at.policy().spec().guards().isEmpty();
             next = next.expecting(moving.to())
                     .verifying(new PolicyState.Verifying(now, now, moving.from(), decisions, unguarded));
+        } else if (end.gaveWay()) {
+            what = OutcomeEntry.What.OVERTAKEN;
         } else if (won) {
             next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now);
             services.metrics().reverted(at.policy().id());
@@ -177,7 +179,7 @@ final class ClimbWriter {
         }
         TransactionBuilder transaction = changes.begin(next);
         String sentence = "Rollout " + moving.rollout() + " ended: " + end.words() + ".";
-        if (won && !end.committed()) changes.alert(transaction, TuningAlert.Kind.REVERT, sentence);
+        if (won && what == OutcomeEntry.What.REVERTED) changes.alert(transaction, TuningAlert.Kind.REVERT, sentence);
         // If the value is being verified, the outcome is recorded after that.
         if (next.verifying() == null) changes.note(transaction, decisions, what, sentence, 0);
         changes.run(transaction);

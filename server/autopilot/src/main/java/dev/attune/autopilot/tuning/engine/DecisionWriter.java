@@ -303,6 +303,8 @@ final class DecisionWriter {
                     .changed(at.key(), moving.from(), moving.to(), now)
                     .trip(at.notInEffect());
             if (shown == null || shown.known()) next = next.withLastGood(moving.to());
+        } else if (end.gaveWay()) {
+            next = next.changed(at.key(), moving.to(), moving.from(), now);
         } else {
             next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now)
                     .changed(at.key(), moving.to(), moving.from(), now);
@@ -311,7 +313,7 @@ final class DecisionWriter {
         String sentence = "Rollout " + moving.rollout() + " ended: " + end.words()
                 + (shown == null ? "" : "; " + shown.words()) + ".";
         OutcomeEntry.What what = end.committed() ? OutcomeEntry.What.KEPT : OutcomeEntry.What.REVERTED;
-        end(List.of(moving.decision()), what, sentence, next);
+        end(List.of(moving.decision()), end.gaveWay() ? OutcomeEntry.What.OVERTAKEN : what, sentence, next);
     }
 
     private void end(List<Long> decisions, OutcomeEntry.What what, String sentence, PolicyState next) {

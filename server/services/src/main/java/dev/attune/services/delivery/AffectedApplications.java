@@ -1,0 +1,43 @@
+package dev.attune.services.delivery;
+
+import dev.attune.model.config.Coordinate;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstanceQuery;
+import dev.attune.services.keyspace.StoreView;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Finds the applications that use the files of a write. Thread-safe; blocks. */
+record AffectedApplications(InstanceDirectory instances) {
+
+    /** Asks the other nodes only about public files. The owner of such a file counts only if it has instances. */
+    SortedSet<String> listUsers(StoreView view, List<FileSnapshot> files) {
+        SortedSet<String> users = listConnected(
+                view,
+                files.stream()
+                        .filter(each -> each.settings().shared())
+                        .map(FileSnapshot::file)
+                        .toList());
+        for (FileSnapshot each : files)
+            if (!each.settings().shared()) users.add(each.file().application());
+        return users;
+    }
+
+    /** Returns the applications whose connected instances get one of the files. */
+    SortedSet<String> listConnected(StoreView view, List<Coordinate> files) {
+        SortedSet<String> users = new TreeSet<>();
+        if (files.isEmpty()) return users;
+        view.beforeWaiting();
+        var affected =
+                InstanceDirectory.Selection.of(files.get(0).environment(), "").onlyAffectedBy(files);
+        for (var part : Futures.await(instances.query(affected, new InstanceQuery.Ids(), view.level()))
+                .value()) {
+            users.addAll(part.result().voting().keySet());
+            users.addAll(part.result().silent().keySet());
+        }
+        return users;
+    }
+}

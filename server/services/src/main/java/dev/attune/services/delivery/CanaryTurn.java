@@ -1,0 +1,179 @@
+package dev.attune.services.delivery;
+
+import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.config.release.RolloutLock;
+import dev.attune.http.RequestIdentity;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Digests;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.RolloutKeys;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.delivery.WriteQueue.Ticket;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.pipeline.DeliveryStatus;
+import dev.attune.services.pipeline.InstanceDelivery;
+import dev.attune.services.pipeline.PreparedWrite;
+import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.rollouts.RecentRollouts;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The position of a write in a protected environment, for one attempt. The write waits for the stages that it overlaps, and for the
+ * overlapping writes that joined the {@link WriteQueue} before it. Each wait ends the attempt. Not thread-safe; blocks.
+ */
+final class CanaryTurn {
+    // Every protected write reads all tickets of its environment.
+    private static final int TICKETS_MAX = 1_000;
+
+    private final Parts parts;
+    private final StoreView view;
+    private final InstanceDelivery.Order order;
+    private final ReleaseGate.AdmittedPlan plan;
+    private final Set<String> files;
+    private final List<RolloutRecord> stages;
+    private final List<Ticket> earlier;
+    // Null if the write has not had to wait.
+    private final @Nullable Ticket own;
+    // Null until it is needed.
+    private @Nullable SortedSet<String> users;
+
+    record Parts(WriteQueue queue, WriteTurns turns, AffectedApplications applications) {}
+
+    /** Reads the queue, and renews the write's ticket if it has one. */
+    CanaryTurn(Parts parts, StoreView view, InstanceDelivery.Order order) {
+        this.parts = parts;
+        this.view = view;
+        this.order = order;
+        this.plan = order.plan();
+        this.files = plan.files().stream().map(each -> each.file().toString()).collect(Collectors.toSet());
+        this.stages = RecentRollouts.list(view, plan.environment()).stream()
+                .filter(each -> each.plan().isProtectedWrite() && !each.phase().isEnd())
+                .toList();
+        List<Ticket> all = parts.queue.list(view, plan.environment());
+        int position =
+                all.isEmpty() ? -1 : all.stream().map(Ticket::key).toList().indexOf(toKey());
+        this.earlier = position < 0 ? all : all.subList(0, position);
+        this.own = position < 0 ? null : all.get(position);
+        if (own == null) return;
+        users = new TreeSet<>(own.write().applications());
+        parts.queue.renew(own);
+    }
+
+    /** A scheduled change has no request. */
+    private Bytes toKey() {
+        String id = RequestIdentity.find()
+                .orElseGet(() -> Digests.sha256(
+                        Bytes.utf8(order.change() + " " + plan.metadata().author() + " " + new TreeSet<>(files))));
+        return WriteQueue.toKey(plan.environment(), id);
+    }
+
+    /** Returns whether the write changes a key that is on a canary, or has waited for that reason. */
+    boolean isBlockedOrQueued() {
+        List<Long> locks = plan.listLocks().stream().map(RolloutLock::rollout).toList();
+        return own != null || stages.stream().anyMatch(each -> locks.contains(each.number()));
+    }
+
+    /** Waits for the earlier writes that have one of its files. */
+    void awaitFiles() {
+        await(
+                stage -> stage.plan().files().stream()
+                        .anyMatch(each -> files.contains(each.file().toString())),
+                ticket -> ticket.write().files().stream().anyMatch(files::contains));
+    }
+
+    /** Waits for the earlier writes that reach one of its applications, because guards cannot tell which of two writes has done harm. */
+    void awaitApplications() {
+        await(
+                stage -> !Collections.disjoint(listUsers(), listTested(stage)),
+                ticket -> !Collections.disjoint(listUsers(), ticket.write().applications()));
+    }
+
+    private SortedSet<String> listUsers() {
+        if (users == null) users = parts.applications.listUsers(view, plan.files());
+        return users;
+    }
+
+    private Set<String> listTested(RolloutRecord stage) {
+        // A pending rollout does not have all its targets yet.
+        if (stage.phase() == Phase.PENDING)
+            return parts.applications.listConnected(
+                    view, stage.plan().files().stream().map(FileMove::file).toList());
+        return view.firstKeys(RolloutKeys.instances(plan.environment(), stage.number()), 0).stream()
+                .flatMap(key -> RolloutKeys.parse(key).stream())
+                .map(each -> ((RolloutKeys.Address.OfInstance) each).instance().application())
+                .collect(Collectors.toSet());
+    }
+
+    private void await(Predicate<RolloutRecord> overlapsStage, Predicate<Ticket> overlapsTicket) {
+        Optional<RolloutRecord> stage = stages.stream().filter(overlapsStage).findFirst();
+        List<Ticket> ahead = earlier.stream().filter(overlapsTicket).toList();
+        if (stage.isEmpty() && ahead.isEmpty()) return;
+        view.beforeWaiting();
+        if (own == null) join();
+        Bytes awaited = ahead.isEmpty()
+                ? RolloutKeys.record(plan.environment(), stage.orElseThrow().number())
+                : ahead.get(ahead.size() - 1).key();
+        // The scheduler has other changes to release, and tries again in a second.
+        boolean isScheduled =
+                !order.change().isEmpty() && RequestIdentity.find().isEmpty();
+        if (!isScheduled && parts.turns.awaitChange(view, awaited)) throw view.outdated();
+        throw new AttuneException(ErrorCode.OVERLOADED, describeWait(stage, ahead));
+    }
+
+    private void join() {
+        if (earlier.size() >= TICKETS_MAX)
+            throw new AttuneException(
+                    ErrorCode.OVERLOADED, "Too many writes are waiting for a canary (limit: " + TICKETS_MAX + ").");
+        parts.queue.join(
+                toKey(), new WriteQueue.Entry(plan.metadata().author(), List.copyOf(files), List.copyOf(listUsers())));
+    }
+
+    /** The CLI shows the message up to its last parenthesis. */
+    private static String describeWait(Optional<RolloutRecord> stage, List<Ticket> ahead) {
+        String queue = ahead.isEmpty()
+                ? ""
+                : ahead.size() + (ahead.size() == 1 ? " write is" : " writes are") + " ahead in the queue, the next by "
+                        + ahead.get(0).write().author();
+        if (stage.isEmpty())
+            return ProtectedWrites.WAITS + ", or waits for one (" + queue
+                    + "). Try again at once to stay in the queue.";
+        return ProtectedWrites.WAITS + " (rollout " + stage.get().number() + " by "
+                + stage.get().plan().author() + (queue.isEmpty() ? "" : "; " + queue)
+                + "). Try again at once to stay in the queue, or replace it with a rollback or --strategy immediate.";
+    }
+
+    /** Returns a write that leaves the queue when it is committed or refused. */
+    PreparedWrite leaveAfter(PreparedWrite write) {
+        Ticket ticket = own;
+        if (ticket == null) return write;
+        PreparedWrite.Committer committer = write.committer();
+        return new PreparedWrite(write.plan(), write.writes(), (all, onRefusal) -> {
+            DeliveryStatus status;
+            try {
+                status = committer != null
+                        ? committer.commit(all, onRefusal)
+                        : write.statusWithoutVote()
+                                .at(
+                                        all.operations().isEmpty()
+                                                ? view.revision()
+                                                : view.commit(all.conditions(), all.operations()));
+            } catch (AttuneException e) {
+                if (e.code().retry() != ErrorCode.Retry.SAFE) parts.queue.leave(ticket);
+                throw e;
+            }
+            parts.queue.leave(ticket);
+            return status;
+        });
+    }
+}

@@ -1,6 +1,7 @@
 package dev.attune.services.delivery;
 
 import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.http.RequestIdentity;
 import dev.attune.model.AttuneException;
@@ -15,14 +16,17 @@ import dev.attune.services.delivery.WriteQueue.Ticket;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.InstanceDelivery;
+import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.rollouts.RecentRollouts;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,17 +39,19 @@ import org.jspecify.annotations.Nullable;
 final class CanaryTurn {
     // Every protected write reads all tickets of its environment.
     private static final int TICKETS_MAX = 1_000;
+    // More keys count as the whole file.
+    private static final int KEYS_MAX = 100;
 
     private final Parts parts;
     private final StoreView view;
     private final InstanceDelivery.Order order;
     private final ReleaseGate.AdmittedPlan plan;
     private final Set<String> files;
-    private final List<RolloutRecord> stages;
     private final List<Ticket> earlier;
     // Null if the write has not had to wait.
     private final @Nullable Ticket own;
-    // Null until it is needed.
+    // These are null until they are needed.
+    private @Nullable List<RolloutRecord> stages;
     private @Nullable SortedSet<String> users;
 
     record Parts(WriteQueue queue, WriteTurns turns, AffectedApplications applications) {}
@@ -57,13 +63,11 @@ final class CanaryTurn {
         this.order = order;
         this.plan = order.plan();
         this.files = plan.files().stream().map(each -> each.file().toString()).collect(Collectors.toSet());
-        this.stages = RecentRollouts.list(view, plan.environment()).stream()
-                .filter(each -> each.plan().isProtectedWrite() && !each.phase().isEnd())
-                .toList();
         List<Ticket> all = parts.queue.list(view, plan.environment());
         int position =
                 all.isEmpty() ? -1 : all.stream().map(Ticket::key).toList().indexOf(toKey());
-        this.earlier = position < 0 ? all : all.subList(0, position);
+        this.earlier = (position < 0 ? all : all.subList(0, position))
+                .stream().filter(each -> each.write().replacedBy().isEmpty()).toList();
         this.own = position < 0 ? null : all.get(position);
         if (own == null) return;
         users = new TreeSet<>(own.write().applications());
@@ -81,15 +85,39 @@ final class CanaryTurn {
     /** Returns whether the write changes a key that is on a canary, or has waited for that reason. */
     boolean isBlockedOrQueued() {
         List<Long> locks = plan.listLocks().stream().map(RolloutLock::rollout).toList();
-        return own != null || stages.stream().anyMatch(each -> locks.contains(each.number()));
+        return own != null
+                || (!locks.isEmpty() && listStages().stream().anyMatch(each -> locks.contains(each.number())));
     }
 
     /** Waits for the earlier writes that have one of its files. */
     void awaitFiles() {
+        if (own != null && !own.write().replacedBy().isEmpty()) refuseAsReplaced(own);
         await(
                 stage -> stage.plan().files().stream()
                         .anyMatch(each -> files.contains(each.file().toString())),
-                ticket -> ticket.write().files().stream().anyMatch(files::contains));
+                ticket -> ticket.write().files().keySet().stream().anyMatch(files::contains));
+    }
+
+    private void refuseAsReplaced(Ticket ticket) {
+        // An optimistic attempt would be repeated, without the ticket.
+        view.requireCurrent();
+        parts.queue.leave(ticket);
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "Nothing was published: while this write waited, a later write by "
+                        + ticket.write().replacedBy()
+                        + " set the same key without a canary. Repeat it if you still want it.");
+    }
+
+    /** Returns a write that skips the queue, and keeps the waiting writes of its keys from overwriting it. */
+    PreparedWrite overtake(PreparedWrite write) {
+        if (earlier.isEmpty()) return write;
+        Map<String, List<String>> keys = listKeys();
+        PlannedWrites writes = write.writes();
+        for (Ticket ticket : earlier)
+            if (keys.entrySet().stream().anyMatch(each -> ticket.write().overlaps(each.getKey(), each.getValue())))
+                writes = WriteQueue.markReplaced(writes, ticket, plan.metadata().author());
+        return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
     }
 
     /** Waits for the earlier writes that reach one of its applications, because guards cannot tell which of two writes has done harm. */
@@ -97,6 +125,24 @@ final class CanaryTurn {
         await(
                 stage -> !Collections.disjoint(listUsers(), listTested(stage)),
                 ticket -> !Collections.disjoint(listUsers(), ticket.write().applications()));
+    }
+
+    private List<RolloutRecord> listStages() {
+        if (stages == null)
+            stages = RecentRollouts.list(view, plan.environment()).stream()
+                    .filter(each ->
+                            each.plan().isProtectedWrite() && !each.phase().isEnd())
+                    .toList();
+        return stages;
+    }
+
+    private Map<String, List<String>> listKeys() {
+        Map<String, List<String>> keys = new TreeMap<>();
+        plan.listWrittenKeys()
+                .forEach((file, written) -> keys.put(
+                        file.toString(),
+                        written.names().size() > KEYS_MAX ? KeySet.WHOLE_FILE.names() : written.names()));
+        return keys;
     }
 
     private SortedSet<String> listUsers() {
@@ -116,7 +162,8 @@ final class CanaryTurn {
     }
 
     private void await(Predicate<RolloutRecord> overlapsStage, Predicate<Ticket> overlapsTicket) {
-        Optional<RolloutRecord> stage = stages.stream().filter(overlapsStage).findFirst();
+        Optional<RolloutRecord> stage =
+                listStages().stream().filter(overlapsStage).findFirst();
         List<Ticket> ahead = earlier.stream().filter(overlapsTicket).toList();
         if (stage.isEmpty() && ahead.isEmpty()) return;
         view.beforeWaiting();
@@ -136,7 +183,7 @@ final class CanaryTurn {
             throw new AttuneException(
                     ErrorCode.OVERLOADED, "Too many writes are waiting for a canary (limit: " + TICKETS_MAX + ").");
         parts.queue.join(
-                toKey(), new WriteQueue.Entry(plan.metadata().author(), List.copyOf(files), List.copyOf(listUsers())));
+                toKey(), new WriteQueue.Entry(plan.metadata().author(), listKeys(), List.copyOf(listUsers()), ""));
     }
 
     /** The CLI shows the message up to its last parenthesis. */

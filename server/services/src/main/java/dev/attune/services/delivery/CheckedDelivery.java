@@ -116,11 +116,16 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     @Override
     public PreparedWrite prepare(StoreView view, Order order) {
-        if (order.isUrgent() || !Protection.mayQueue(order.plan())) return prepare(view, order, null);
+        ReleaseGate.AdmittedPlan plan = order.plan();
+        if (!plan.files().get(0).environment().delivery().protect()) return prepare(view, order, null);
         CanaryTurn turn = new CanaryTurn(canaries, view, order);
         boolean isProtected = order.protection() == Protection.CANARY;
-        if (isProtected || turn.isBlockedOrQueued()) turn.awaitFiles();
-        return turn.leaveAfter(prepare(view, order, isProtected ? turn : null));
+        if (isProtected || (!order.isUrgent() && Protection.mayQueue(plan) && turn.isBlockedOrQueued())) {
+            turn.awaitFiles();
+            return turn.leaveAfter(prepare(view, order, isProtected ? turn : null));
+        }
+        PreparedWrite write = prepare(view, order, null);
+        return Protection.setsValues(plan) ? turn.overtake(write) : write;
     }
 
     /** @param canary null unless the write goes through a canary if it can */

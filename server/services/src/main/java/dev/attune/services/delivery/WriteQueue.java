@@ -11,10 +11,13 @@ import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.store.Command;
 import java.security.SecureRandom;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
@@ -42,9 +45,18 @@ final class WriteQueue {
     /**
      * The stored description of a waiting write.
      *
+     * @param files the names of the written keys of each file, in which the empty name stands for the whole file
      * @param applications those that use its files
+     * @param replacedBy the author of a later write of the same keys that has not waited; otherwise empty
      */
-    record Entry(String author, List<String> files, List<String> applications) {}
+    record Entry(String author, Map<String, List<String>> files, List<String> applications, String replacedBy) {
+        boolean overlaps(String file, List<String> keys) {
+            List<String> own = files.getOrDefault(file, List.of());
+            return !own.isEmpty()
+                    && !keys.isEmpty()
+                    && (own.contains("") || keys.contains("") || !Collections.disjoint(own, keys));
+        }
+    }
 
     record Ticket(Bytes key, long lease, Entry write) {}
 
@@ -66,6 +78,14 @@ final class WriteQueue {
         Futures.await(keyspace.write(new Command.GrantLease(lease, LEASE_MILLIS)));
         Operation put = new Operation.Put(key, Records.write(write), lease, false, false, false);
         store.run(new Operation.Txn(List.of(Compare.absent(key)), List.of(put), List.of()));
+    }
+
+    /** Returns the writes together with a mark on the ticket of an earlier write that they replace. */
+    static PlannedWrites markReplaced(PlannedWrites writes, Ticket ticket, String author) {
+        Entry marked = new Entry(ticket.write.author, ticket.write.files, ticket.write.applications, author);
+        return writes.with(
+                List.of(Compare.exists(ticket.key)),
+                List.of(new Operation.Put(ticket.key, Records.write(marked), 0, false, false, true)));
     }
 
     /** Does not wait. If the ticket has expired, the next attempt gets a new one. */

@@ -41,6 +41,15 @@ public enum Protection {
                 && !CallerDeadline.isSet();
     }
 
+    /** Returns whether the author has chosen new values for all instances, unlike a rollback, a tuning step or a canary rule. */
+    public static boolean setsValues(ReleaseGate.AdmittedPlan plan) {
+        ReleaseKind kind = plan.metadata().kind();
+        return kind != ReleaseKind.TUNING
+                && kind != ReleaseKind.ROLLBACK
+                && plan.allowsVote()
+                && plan.unwrap().batch().edits().stream().allMatch(each -> each.reversal() == null);
+    }
+
     private static boolean isRepair(ReleaseGate.AdmittedPlan plan) {
         return plan.isUrgent()
                 || plan.metadata().kind() == ReleaseKind.ROLLBACK

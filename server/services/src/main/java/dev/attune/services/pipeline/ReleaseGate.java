@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.ReleaseMetadata;
@@ -246,6 +247,14 @@ public final class ReleaseGate {
         /** See {@link Plan#describeTunedKeys}. */
         public String describeTunedKeys() {
             return plan.describeTunedKeys();
+        }
+
+        /** Returns the keys that the edit of each file names or changes. */
+        public Map<Coordinate, KeySet> listWrittenKeys() {
+            Map<Coordinate, KeySet> keys = new LinkedHashMap<>();
+            for (Plan.PlannedEdit each : plan.files())
+                keys.put(each.resolved().file(), each.resolved().findWrittenKeys());
+            return keys;
         }
 
         /** Returns whether all edits change what every instance gets, and none is forced past their rejection. */

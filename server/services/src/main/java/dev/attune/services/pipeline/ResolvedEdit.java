@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
@@ -44,6 +45,12 @@ record ResolvedEdit(
 
     @Nullable Bytes bytes() {
         return content == null ? null : content.bytes();
+    }
+
+    KeySet findWrittenKeys() {
+        if (content == null || snapshot.current() == 0) return KeySet.WHOLE_FILE;
+        return KeySet.between(snapshot.parse(snapshot.readRelease(snapshot.current())), content.parse())
+                .union(edit.namedKeys());
     }
 
     Optional<String> describeRestoredSecrets() {

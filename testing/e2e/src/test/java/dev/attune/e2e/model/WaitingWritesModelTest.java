@@ -135,6 +135,35 @@ class WaitingWritesModelTest {
         node.send("cy", "PUT", SHOP + "/keys/a?strategy=checked", "3").requireSuccess();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?strategy=checked", "?strategy=immediate", "?emergency=true&message=incident"})
+    void writeThatOvertakesTheQueue_isNotOverwrittenByAnEarlierOne(String options) {
+        set("ann", SECOND, 1).requireSuccess();
+        requireWaiting(set("bob", SHOP, 2));
+        requireWaiting(node.send("bob", "PUT", SHOP + "/keys/b", "2"));
+
+        node.send("cy", "PUT", SHOP + "/keys/a" + options, "false").requireSuccess();
+        endStage(Judgement.PASSED);
+
+        node.send("bob", "PUT", SHOP + "/keys/b", "2").requireSuccess();
+        assertThat(set("bob", SHOP, 2).text())
+                .startsWith("Nothing was published")
+                .contains("a later write by cy");
+        requireWaiting(set("bob", SHOP, 2));
+    }
+
+    @Test
+    void rollback_leavesTheWaitingWritesAlone() {
+        node.send("ann", "PUT", SHOP + "/keys/a?strategy=checked", "1").requireSuccess();
+        set("ann", SECOND, 1).requireSuccess();
+        requireWaiting(set("bob", SHOP, 2));
+
+        node.send("cy", "POST", SHOP + "/rollback?to=1", "").requireSuccess();
+        endStage(Judgement.PASSED);
+
+        set("bob", SHOP, 2).requireSuccess();
+    }
+
     @Test
     void writeOfAPublicFile_waitsOnlyForItsImporters() {
         set("ann", MAIL, 1).requireSuccess();

@@ -167,7 +167,7 @@ final class StageWatch {
                     worst.verdict(), "the metrics still show the release that was rolled back", worst.tiles());
         Judgement judgement = judgement(worst.verdict());
         String reason = judgement == Judgement.UNDECIDED && !VerdictRecord.isUnevaluated(worst.reason())
-                ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + worst.reason()
+                ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + mentionProbes(worst.reason())
                 : worst.reason();
         VerdictRecord verdict =
                 switch (judgement == Judgement.UNDECIDED ? review.concern() : Concern.NONE) {
@@ -193,6 +193,13 @@ final class StageWatch {
         warnings.add(WarningCode.NOT_CHECKED.with("No requests of " + scope
                 + " are known from before the rollout, so harm to both groups would go unnoticed."));
         return review;
+    }
+
+    /** A worker that serves only probes seems to have requests. */
+    private String mentionProbes(String reason) {
+        return hasHttpGuard() && reason.endsWith("not enough data")
+                ? reason + ", and health probes do not count"
+                : reason;
     }
 
     private boolean hasHttpGuard() {

@@ -410,6 +410,10 @@ final class ServicesTest {
                 "SubscriptionService.effective/3",
                 Set.of(Verb.READ),
                 by -> subscriptions.effective(by, INSTANCE, CompletableFuture::completedFuture));
+        matrix.row(
+                "SubscriptionService.findDeniedSecrets/3",
+                Set.of(Verb.READ),
+                by -> subscriptions.findDeniedSecrets(by, INSTANCE, Set.of()));
     }
 
     private void fleet(InstanceService fleet) {

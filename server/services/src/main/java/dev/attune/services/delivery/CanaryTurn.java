@@ -12,6 +12,7 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.delivery.WriteQueue.Presence;
 import dev.attune.services.delivery.WriteQueue.Ticket;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
@@ -92,6 +93,8 @@ final class CanaryTurn {
     /** Waits for the earlier writes that have one of its files. */
     void awaitFiles() {
         if (own != null && !own.write().replacedBy().isEmpty()) refuseAsReplaced(own);
+        if (own != null && own.write().presence() == Presence.AWAY)
+            parts.queue.markPresence(view, own, Presence.RETRYING);
         await(
                 stage -> stage.plan().files().stream()
                         .anyMatch(each -> files.contains(each.file().toString())),
@@ -106,10 +109,10 @@ final class CanaryTurn {
                 ErrorCode.FAILED_PRECONDITION,
                 "Nothing was published: while this write waited, a later write by "
                         + ticket.write().replacedBy()
-                        + " set the same key without a canary. Repeat it if you still want it.");
+                        + " set the same key. Repeat it if you still want it.");
     }
 
-    /** Returns a write that skips the queue, and keeps the waiting writes of its keys from overwriting it. */
+    /** Returns a write that keeps the earlier writes of its keys, which are still in the queue, from overwriting it. */
     PreparedWrite overtake(PreparedWrite write) {
         if (earlier.isEmpty()) return write;
         Map<String, List<String>> keys = listKeys();
@@ -164,10 +167,16 @@ final class CanaryTurn {
     private void await(Predicate<RolloutRecord> overlapsStage, Predicate<Ticket> overlapsTicket) {
         Optional<RolloutRecord> stage =
                 listStages().stream().filter(overlapsStage).findFirst();
-        List<Ticket> ahead = earlier.stream().filter(overlapsTicket).toList();
+        List<Ticket> ahead = earlier.stream()
+                .filter(each -> each.write().presence() != Presence.AWAY)
+                .filter(overlapsTicket)
+                .toList();
         if (stage.isEmpty() && ahead.isEmpty()) return;
         view.beforeWaiting();
-        if (own == null) join();
+        if (own == null) {
+            join();
+            throw view.outdated();
+        }
         Bytes awaited = ahead.isEmpty()
                 ? RolloutKeys.record(plan.environment(), stage.orElseThrow().number())
                 : ahead.get(ahead.size() - 1).key();
@@ -175,6 +184,9 @@ final class CanaryTurn {
         boolean isScheduled =
                 !order.change().isEmpty() && RequestIdentity.find().isEmpty();
         if (!isScheduled && parts.turns.awaitChange(view, awaited)) throw view.outdated();
+        // An optimistic attempt would be repeated, and look like a retry.
+        view.requireCurrent();
+        if (own.write().presence() == Presence.ARRIVED) parts.queue.markPresence(view, own, Presence.AWAY);
         throw new AttuneException(ErrorCode.OVERLOADED, describeWait(stage, ahead));
     }
 
@@ -183,7 +195,9 @@ final class CanaryTurn {
             throw new AttuneException(
                     ErrorCode.OVERLOADED, "Too many writes are waiting for a canary (limit: " + TICKETS_MAX + ").");
         parts.queue.join(
-                toKey(), new WriteQueue.Entry(plan.metadata().author(), listKeys(), List.copyOf(listUsers()), ""));
+                toKey(),
+                new WriteQueue.Entry(
+                        plan.metadata().author(), listKeys(), List.copyOf(listUsers()), Presence.ARRIVED, ""));
     }
 
     /** The CLI shows the message up to its last parenthesis. */

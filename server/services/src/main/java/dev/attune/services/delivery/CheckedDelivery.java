@@ -120,12 +120,10 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (!plan.files().get(0).environment().delivery().protect()) return prepare(view, order, null);
         CanaryTurn turn = new CanaryTurn(canaries, view, order);
         boolean isProtected = order.protection() == Protection.CANARY;
-        if (isProtected || (!order.isUrgent() && Protection.mayQueue(plan) && turn.isBlockedOrQueued())) {
+        if (isProtected || (!order.isUrgent() && Protection.mayQueue(plan) && turn.isBlockedOrQueued()))
             turn.awaitFiles();
-            return turn.leaveAfter(prepare(view, order, isProtected ? turn : null));
-        }
-        PreparedWrite write = prepare(view, order, null);
-        return Protection.setsValues(plan) ? turn.overtake(write) : write;
+        PreparedWrite write = prepare(view, order, isProtected ? turn : null);
+        return turn.leaveAfter(Protection.setsValues(plan) ? turn.overtake(write) : write);
     }
 
     /** @param canary null unless the write goes through a canary if it can */

@@ -42,6 +42,16 @@ final class WriteQueue {
         this.keepAlive = keepAlive;
     }
 
+    /** What is known of a waiting writer. Stored by name. */
+    enum Presence {
+        /** Its first request is still waiting. */
+        ARRIVED,
+        /** That request has failed. The ticket delays nobody, or a client that changes its request for each retry would wait for itself forever. */
+        AWAY,
+        /** It has repeated the request. */
+        RETRYING
+    }
+
     /**
      * The stored description of a waiting write.
      *
@@ -49,7 +59,12 @@ final class WriteQueue {
      * @param applications those that use its files
      * @param replacedBy the author of a later write of the same keys that has not waited; otherwise empty
      */
-    record Entry(String author, Map<String, List<String>> files, List<String> applications, String replacedBy) {
+    record Entry(
+            String author,
+            Map<String, List<String>> files,
+            List<String> applications,
+            Presence presence,
+            String replacedBy) {
         boolean overlaps(String file, List<String> keys) {
             List<String> own = files.getOrDefault(file, List.of());
             return !own.isEmpty()
@@ -58,7 +73,13 @@ final class WriteQueue {
         }
     }
 
-    record Ticket(Bytes key, long lease, Entry write) {}
+    record Ticket(Bytes key, long revision, long lease, Entry write) {
+        private Operation.Txn toUpdate(Presence presence, String replacedBy) {
+            Entry next = new Entry(write.author, write.files, write.applications, presence, replacedBy);
+            Operation put = new Operation.Put(key, Records.write(next), 0, false, false, true);
+            return new Operation.Txn(List.of(Compare.modRevisionIs(key, revision)), List.of(put), List.of());
+        }
+    }
 
     static Bytes toKey(String environment, String id) {
         return SystemKeys.of(ROOT + environment + "/" + id);
@@ -68,7 +89,8 @@ final class WriteQueue {
     List<Ticket> list(StoreView view, String environment) {
         return view.range(KeyRange.prefix(toKey(environment, ""))).stream()
                 .sorted(Comparator.comparingLong(KeyValue::createRevision))
-                .map(each -> new Ticket(each.key(), each.leaseId(), Records.read(each.value(), Entry.class)))
+                .map(each -> new Ticket(
+                        each.key(), each.modRevision(), each.leaseId(), Records.read(each.value(), Entry.class)))
                 .toList();
     }
 
@@ -82,10 +104,13 @@ final class WriteQueue {
 
     /** Returns the writes together with a mark on the ticket of an earlier write that they replace. */
     static PlannedWrites markReplaced(PlannedWrites writes, Ticket ticket, String author) {
-        Entry marked = new Entry(ticket.write.author, ticket.write.files, ticket.write.applications, author);
-        return writes.with(
-                List.of(Compare.exists(ticket.key)),
-                List.of(new Operation.Put(ticket.key, Records.write(marked), 0, false, false, true)));
+        Operation.Txn update = ticket.toUpdate(ticket.write.presence, author);
+        return writes.with(update.compares(), update.then());
+    }
+
+    /** Ends the attempt if the ticket has changed. */
+    void markPresence(StoreView view, Ticket ticket, Presence presence) {
+        if (!store.run(ticket.toUpdate(presence, ticket.write.replacedBy)).succeeded()) throw view.outdated();
     }
 
     /** Does not wait. If the ticket has expired, the next attempt gets a new one. */

@@ -111,6 +111,18 @@ class WaitingWritesModelTest {
     }
 
     @Test
+    void writerThatHasNotRetried_delaysNobody_andCannotOverwriteALaterWrite() {
+        set("ann", SHOP, 1).requireSuccess();
+        requireWaiting(node.send("bob", "PUT", SHOP + "/keys/a?message=first", "2"));
+        endStage(Judgement.PASSED);
+
+        node.send("bob", "PUT", SHOP + "/keys/a?message=second", "3").requireSuccess();
+
+        assertThat(node.send("bob", "PUT", SHOP + "/keys/a?message=first", "2").text())
+                .contains("a later write by bob");
+    }
+
+    @Test
     void waitingWriteThatChangesNothing_leavesTheQueue() {
         set("ann", SHOP, 1).requireSuccess();
         requireWaiting(set("bob", SHOP, 1));
@@ -126,13 +138,13 @@ class WaitingWritesModelTest {
         set("ann", SHOP, 1).requireSuccess();
         requireWaiting(set("bob", SHOP, 2));
         node.send("cy", "PUT", SHOP + "/keys/b?strategy=checked", "3").requireSuccess();
-        requireWaiting(node.send("cy", "PUT", SHOP + "/keys/a?strategy=checked", "3"));
+        requireWaiting(put("cy", SHOP + "/keys/a?strategy=checked", 3));
         endStage(Judgement.PASSED);
 
-        requireWaiting(node.send("cy", "PUT", SHOP + "/keys/a?strategy=checked", "3"));
+        requireWaiting(put("cy", SHOP + "/keys/a?strategy=checked", 3));
         set("bob", SHOP, 2).requireSuccess();
         endStage(Judgement.PASSED);
-        node.send("cy", "PUT", SHOP + "/keys/a?strategy=checked", "3").requireSuccess();
+        put("cy", SHOP + "/keys/a?strategy=checked", 3).requireSuccess();
     }
 
     @ParameterizedTest
@@ -140,12 +152,12 @@ class WaitingWritesModelTest {
     void writeThatOvertakesTheQueue_isNotOverwrittenByAnEarlierOne(String options) {
         set("ann", SECOND, 1).requireSuccess();
         requireWaiting(set("bob", SHOP, 2));
-        requireWaiting(node.send("bob", "PUT", SHOP + "/keys/b", "2"));
+        requireWaiting(put("bob", SHOP + "/keys/b", 2));
 
         node.send("cy", "PUT", SHOP + "/keys/a" + options, "false").requireSuccess();
         endStage(Judgement.PASSED);
 
-        node.send("bob", "PUT", SHOP + "/keys/b", "2").requireSuccess();
+        put("bob", SHOP + "/keys/b", 2).requireSuccess();
         assertThat(set("bob", SHOP, 2).text())
                 .startsWith("Nothing was published")
                 .contains("a later write by cy");
@@ -199,6 +211,7 @@ class WaitingWritesModelTest {
         node.millis.set(due.toEpochMilli());
 
         node.changes.releaseDue();
+        node.changes.releaseDue();
         endStage(Judgement.PASSED);
 
         assertThat(set("cy", SHOP, 3).text()).contains("the next by bob (scheduled)");
@@ -207,7 +220,15 @@ class WaitingWritesModelTest {
     }
 
     private Response set(String author, String file, int value) {
-        return node.send(author, "PUT", file + "/keys/a", Integer.toString(value));
+        return put(author, file + "/keys/a", value);
+    }
+
+    /** Retries once without a pause, as clients do. */
+    private Response put(String author, String path, int value) {
+        Response first = node.send(author, "PUT", path, Integer.toString(value));
+        return first.text().startsWith(ProtectedWrites.WAITS)
+                ? node.send(author, "PUT", path, Integer.toString(value))
+                : first;
     }
 
     private static void requireWaiting(Response response) {

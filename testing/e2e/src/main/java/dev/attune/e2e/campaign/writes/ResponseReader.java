@@ -38,6 +38,7 @@ final class ResponseReader {
     static Outcome classify(String code, String detail) {
         return switch (code) {
             case "FAILED_PRECONDITION" -> {
+                if (detail.contains("while this write waited")) yield Outcome.BUSY;
                 if (detail.startsWith("Nothing was published")) yield Outcome.REFUSED;
                 yield detail.contains("was rolled back") || detail.contains("replaced")
                         ? Outcome.ROLLED_BACK

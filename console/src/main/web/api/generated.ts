@@ -1249,7 +1249,7 @@ export interface components {
             since: string;
             /** @description The figures before and after. */
             figures: string;
-            /** @description dies, fails, rejects, redirects, silent, slows or new-error */
+            /** @description dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error */
             kind: string;
             /** @description Such as why the write was not undone automatically. */
             remark?: string;

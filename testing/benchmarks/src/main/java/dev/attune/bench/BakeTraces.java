@@ -3,9 +3,12 @@ package dev.attune.bench;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.Harm;
-import dev.attune.health.bake.TrafficLog;
-import dev.attune.health.routes.Responses;
-import dev.attune.health.routes.Traffic;
+import dev.attune.health.work.Outcome;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
+import dev.attune.signals.series.Steps;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +36,8 @@ import picocli.CommandLine.Spec;
         footer = "%nA file has either requests or error lines, with tabs between the fields:%n"
                 + "  SECOND ROUTE STATUS DURATION_IN_SECONDS [COUNT]%n"
                 + "  SECOND ERROR_TEMPLATE%n"
-                + "Requests that match no route have the route '" + Traffic.UNMATCHED + "'.")
+                + "The status 499 stands for a request that its client abandoned.%n"
+                + "Requests that match no route have the route '" + Period.UNMATCHED + "'.")
 public final class BakeTraces implements Callable<Integer> {
     private static final long WRITE = 1;
 
@@ -65,8 +69,8 @@ public final class BakeTraces implements Callable<Integer> {
 
     private String measure(RecordedTrace trace) {
         // A finding takes its period out of later references, so these come from a log that is never checked.
-        TrafficLog references = new TrafficLog(trace.firstStep());
-        TrafficLog checked = new TrafficLog(trace.firstStep());
+        TrafficLog references = new TrafficLog(Steps.DEFAULT, trace.firstStep());
+        TrafficLog checked = new TrafficLog(Steps.DEFAULT, trace.firstStep());
         List<Trial> running = new ArrayList<>();
         Tally harmless = new Tally();
         Tally failing = new Tally();
@@ -89,8 +93,8 @@ public final class BakeTraces implements Callable<Integer> {
 
     private static Trial failAllRequests(RecordedTrace trace, TrafficLog references) {
         Trial trial = new Trial(references);
-        TrafficLog log = new TrafficLog(references.step());
-        do trace.feed(log, each -> Responses.of("500", each.all(), 0));
+        TrafficLog log = new TrafficLog(Steps.DEFAULT, references.step());
+        do trace.feed(log, each -> Work.of(Outcome.FAILED, each.all(), 0));
         while (!trial.check(log));
         return trial;
     }
@@ -114,14 +118,14 @@ public final class BakeTraces implements Callable<Integer> {
             harm = bake.finding().map(Bake.Finding::harm).or(() -> harm);
             // Other harm may still become sure. Recovery from a new error would make it new again for the other trials.
             return log.step() >= endStep
-                    || harm.filter(each -> each.sure() || each.kind() == Harm.Kind.NEW_ERROR)
+                    || harm.filter(each -> each.sure() || each.symptom() == Symptom.NEW_ERROR)
                             .isPresent();
         }
     }
 
     /** The results of finished trials. */
     private static final class Tally {
-        private final Map<Harm.Kind, Integer> kinds = new EnumMap<>(Harm.Kind.class);
+        private final Map<Symptom, Integer> kinds = new EnumMap<>(Symptom.class);
         private int writes;
         private int reported;
         private int sure;
@@ -132,7 +136,7 @@ public final class BakeTraces implements Callable<Integer> {
             trial.harm.ifPresent(harm -> {
                 reported++;
                 if (harm.sure()) sure++;
-                kinds.merge(harm.kind(), 1, Integer::sum);
+                kinds.merge(harm.symptom(), 1, Integer::sum);
             });
             if (trial.bake.takeVerdicts().values().stream()
                     .anyMatch(each -> each.result() == BakeVerdict.Result.NOT_JUDGED)) notJudged++;

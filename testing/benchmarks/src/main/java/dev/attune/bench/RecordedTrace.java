@@ -1,7 +1,8 @@
 package dev.attune.bench;
 
-import dev.attune.health.bake.TrafficLog;
-import dev.attune.health.routes.Responses;
+import dev.attune.health.work.Outcome;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,11 @@ final class RecordedTrace {
     private final NavigableMap<Long, List<String>> errors = new TreeMap<>();
 
     /** One line of a trace: equal requests, each with this duration. */
-    record Requests(String route, String status, double seconds, double count) {}
+    record Requests(String route, String status, double seconds, double count) {
+        Outcome toOutcome() {
+            return status.equals("499") ? Outcome.ABANDONED : Outcome.ofHttpStatus(status);
+        }
+    }
 
     private RecordedTrace() {}
 
@@ -122,13 +127,13 @@ final class RecordedTrace {
     }
 
     /** Reports the log's present step as one instance would, also if nothing happened in it, and finishes it. */
-    void feed(TrafficLog log, UnaryOperator<Responses> change) {
-        log.add(INSTANCE, "", Responses.NONE);
+    void feed(TrafficLog log, UnaryOperator<Work> change) {
+        log.add(INSTANCE, "", Work.NONE);
         for (Requests each : listRequests(log.step()))
             log.add(
                     INSTANCE,
                     each.route,
-                    change.apply(Responses.of(each.status, each.count, each.count * each.seconds)));
+                    change.apply(Work.of(each.toOutcome(), each.count, each.count * each.seconds)));
         errors.getOrDefault(log.step(), List.of()).forEach(log::addError);
         log.advanceTo(log.step() + 1);
     }

@@ -1,18 +1,19 @@
 package dev.attune.bench;
 
-import dev.attune.health.bake.CanaryRule;
-import dev.attune.health.bake.TrafficLog;
-import dev.attune.health.bake.Visibility;
 import dev.attune.health.canary.CanaryJudge;
-import dev.attune.health.guards.GuardMetrics;
+import dev.attune.health.canary.CanaryRule;
+import dev.attune.health.canary.Visibility;
+import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings;
-import dev.attune.health.guards.TrafficRecorder;
-import dev.attune.health.routes.Traffic;
 import dev.attune.health.routes.TrafficHistory;
 import dev.attune.health.verdict.StageEvaluator;
 import dev.attune.health.verdict.StageEvidence;
+import dev.attune.health.work.Conventions;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.TrafficRecorder;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Disturbances;
@@ -58,9 +59,9 @@ final class ReplayedFleet {
         this.trace = trace;
         this.instances = IntStream.range(0, size).mapToObj(i -> "i" + i).toList();
         this.random = random;
-        this.log = new TrafficLog(firstStep);
+        this.log = new TrafficLog(Steps.DEFAULT, firstStep);
         store.want(guards.stream().flatMap(each -> each.selectors().stream()).toList(), List.of());
-        store.nameRequests(null, GuardMetrics.listRequestShapes(null));
+        store.nameRequests(null, Conventions.listShapes(null));
         store.passRequestsTo(new TrafficRecorder(log));
     }
 
@@ -92,7 +93,8 @@ final class ReplayedFleet {
             var evidence = new StageEvidence(
                     List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), STEPS.times(steps), "");
             CanaryJudge.Decision decision = judge.decide(
-                    analyze(sides, first).review(EVALUATOR, guards, evidence, Map.of(), before),
+                    analyze(sides, first)
+                            .review(EVALUATOR, guards, evidence, Map.of(), before, CanaryCondition.UNKNOWN),
                     log,
                     new CanaryJudge.Stage(Set.of(canary), first, true, steps >= CanaryRule.DEADLINE_STEPS));
             if (decision.result() != CanaryJudge.Result.WAITING) {
@@ -139,9 +141,9 @@ final class ReplayedFleet {
         RequestTimer(Source source) {
             Map<String, String> labels = Map.of(
                     "uri",
-                    source.route.equals(Traffic.UNMATCHED) ? "NOT_FOUND" : source.route,
+                    source.route.equals(Period.UNMATCHED) ? "NOT_FOUND" : source.route,
                     "status",
-                    source.status);
+                    source.status.equals("499") ? "UNKNOWN" : source.status);
             countSeries = SeriesId.of(METRIC + "_count", source.instance, labels);
             sumSeries = SeriesId.of(METRIC + "_sum", source.instance, labels);
         }

@@ -25,7 +25,7 @@ import org.springframework.core.Ordered;
  * a time. Thread-safe.
  */
 public final class ReadinessGauge implements SignalSource, ApplicationListener<ApplicationEvent>, Ordered {
-    private static final String NAME = "attune_ready";
+    private static final String NAME = "attune_instance_ready";
 
     private final ApplicationContext context;
     private final Duration interval;

@@ -15,7 +15,8 @@ public record HarmList(List<Entry> findings) {
                     String state,
             @JsonPropertyDescription("When the harm was found.") String since,
             @JsonPropertyDescription("The figures before and after.") String figures,
-            @JsonPropertyDescription("dies, fails, rejects, redirects, silent, slows or new-error") String kind,
+            @JsonPropertyDescription("dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error")
+                    String kind,
             @JsonPropertyDescription("Such as why the write was not undone automatically.") @Nullable String remark,
             @JsonPropertyDescription("The writes that took effect before the harm began, oldest first.")
                     List<Suspect> writes,

@@ -1,6 +1,12 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.bake.Change.Kind;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.Table;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +89,7 @@ public final class Bake {
     /** Continues the bake time of an earlier leader. The caller adds its writes again. */
     public static Bake resume(TrafficLog log, ReferenceSummary stored) {
         Bake bake = new Bake(log, log.step(), stored);
-        bake.reference = stored.toReference();
+        bake.reference = stored.toReference(bake.reference.stepSeconds());
         return bake;
     }
 
@@ -100,26 +106,31 @@ public final class Bake {
 
     /** Returns whether harm is too old to be reported. What is not an error may be meant, as a redirect can be, and ends sooner. */
     public static boolean isExpired(Harm harm, long ageSteps) {
-        boolean isError = harm.kind() == Harm.Kind.FAILS || harm.kind() == Harm.Kind.DIES;
+        boolean isError = harm.symptom().compareTo(Symptom.FAILS) <= 0;
         return ageSteps > (isError ? DAY_STEPS : TrafficLog.HOUR_STEPS);
     }
 
     /** Notes a write that some instances may use already. Its rollout judges it, but it is a suspect if another change is followed by harm. */
-    public void begin(long write, long step, boolean isOnCanary) {
+    public void begin(TrafficLog log, long write, long step, boolean isOnCanary) {
+        refreshReference(log, step);
         put(write, new Change(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true));
     }
 
     /** Starts the time of a write. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
-        // A long rollout, or one write after another, must not keep a reference for ever, or one without history.
-        boolean isPoor = reference.isTooShort() || !reference.knowsLatest();
-        if (finding == null && ((isPoor && step > reference.step()) || step - reference.step() > TrafficLog.HOUR_STEPS))
-            reference = readReference(log, step);
+        refreshReference(log, step);
         boolean repairs = isUndo && (finding != null || !changes.isEmpty());
         put(write, new Change(repairs ? Kind.REPAIR : Kind.RELEASED, step, step + steps, false));
         verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));
         if (repairs) noteRepair(step);
         else fromStep = Math.min(fromStep, step + 1);
+    }
+
+    /** A long rollout, or one write after another, must not keep a reference for ever, or one without history. */
+    private void refreshReference(TrafficLog log, long step) {
+        boolean isPoor = reference.isTooShort() || !reference.knowsLatest();
+        if (finding == null && step - reference.step() > (isPoor ? 0 : TrafficLog.HOUR_STEPS))
+            reference = readReference(log, step);
     }
 
     /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
@@ -222,20 +233,20 @@ public final class Bake {
     private Optional<HarmRule.Found> findHarm(TrafficLog log, List<Period> steps, Deaths deaths) {
         if (deaths.harm != null) return Optional.of(new HarmRule.Found(deaths.harm, 0));
         HarmRule rule = new HarmRule(reference, steps);
-        if (repairStep == NEVER) return rule.find(log.errors);
+        if (repairStep == NEVER) return rule.find(log.errors());
         if (!isRepairOverdue(log.step()))
-            return rule.find(log.errors).filter(each -> hasCauseBesideRepair(each.harm(), steps));
+            return rule.find(log.errors()).filter(each -> hasCauseBesideRepair(each.harm(), steps));
         return rule.findOnInstances()
                 .filter(each -> isLimited(each.harm(), steps))
-                .or(() -> rule.find(log.errors));
+                .or(() -> rule.find(log.errors()));
     }
 
     /** Returns whether other instances serve requests. If none does, the application is harmed, and not some of its instances. */
     private static boolean isLimited(Harm harm, List<Period> steps) {
-        ResponseTable all = Period.sum(steps).instances();
+        Table<Work> all = Period.sum(steps).instances();
         return all.names().stream()
                 .anyMatch(each ->
-                        !harm.instances().contains(each) && all.get(each).succeeded() > 0);
+                        !harm.instances().contains(each) && all.get(each).done() > 0);
     }
 
     private boolean isRepairOverdue(long now) {
@@ -267,7 +278,7 @@ public final class Bake {
         SortedSet<Long> suspects = new TreeSet<>(finding == null ? List.of() : finding.suspects);
         // The report of deaths names the write itself.
         boolean suspectsSteps =
-                harm.kind() != Harm.Kind.DIES && !recent.tuningSteps().isEmpty();
+                harm.symptom() != Symptom.DIES && !recent.tuningSteps().isEmpty();
         if (suspectsSteps) {
             suspects.addAll(recent.tuningSteps());
             writesBehindSteps = recent.writes();
@@ -283,17 +294,18 @@ public final class Bake {
 
     private void follow(Finding open, TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
         long now = log.step();
-        boolean recovered = open.harm.kind() == Harm.Kind.DIES
+        boolean recovered = open.harm.symptom() == Symptom.DIES
                 ? deaths.harm == null
                         && deaths.hasInstances
                         && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting())
                 : RecoveryRule.hasRecovered(open.harm, steps, log);
+        recovered = recovered && !RecoveryRule.showsSymptom(reference, steps);
         if (recovered || isExpired(open.harm, now - open.step)) {
             finding = null;
             writesBehindSteps = List.of();
             fromStep = Math.max(fromStep, now - TrafficLog.MINUTE_STEPS);
             // The next write that causes these errors must be noticed too.
-            if (recovered) log.errors.forgetSince(reference.step());
+            if (recovered) log.errors().forgetSince(reference.step());
             repairHasHelped = true;
             return;
         }
@@ -302,7 +314,7 @@ public final class Bake {
         if (isRepairOverdue(now) && !open.outlastsUndo && !isRepeated) {
             Harm harm = findHarm(log, steps, deaths).map(HarmRule.Found::harm).orElse(null);
             // Without new evidence, the application may only be too quiet to show its recovery.
-            if (harm == null && (open.harm.kind() != Harm.Kind.DIES || deaths.hasInstances)) return;
+            if (harm == null && (open.harm.symptom() != Symptom.DIES || deaths.hasInstances)) return;
             if (harm != null && reaction != Reaction.REPORT && !writesBehindSteps.isEmpty()) {
                 blameWritesBehindSteps(harm, open.step);
                 return;
@@ -331,8 +343,11 @@ public final class Bake {
         verdicts.put(
                 number,
                 finding == null
-                        ? BakeVerdict.ofQuiet(
-                                reference, log.readSince(Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep)))
+                        ? new QuietResult(
+                                        reference,
+                                        log.readSince(Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep)),
+                                        log)
+                                .decide()
                         : BakeVerdict.notJudged("the application was already worse"));
         return write.markJudged();
     }
@@ -349,7 +364,7 @@ public final class Bake {
 
     /** Returns whether the application had enough requests to compare the writes with. */
     public boolean hasReference() {
-        return reference.covers(Period::total);
+        return reference.covers(Period.ALL);
     }
 
     /** Returns the harm that has not ended. */

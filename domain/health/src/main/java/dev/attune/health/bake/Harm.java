@@ -1,6 +1,6 @@
 package dev.attune.health.bake;
 
-import dev.attune.health.routes.Responses;
+import dev.attune.health.work.Symptom;
 import java.util.List;
 import java.util.Locale;
 
@@ -10,39 +10,19 @@ import java.util.Locale;
  * @param subject the route or the id of the log template; empty for all requests
  * @param instances the instances that it is limited to; empty for the whole application
  * @param before a share of the responses, a mean duration in seconds, or else a count that was expected
- * @param count the requests or lines that the figures come from
+ * @param count the requests, lines or instances that the figures come from
  * @param sure whether it is clear enough for an automatic undo
  */
 public record Harm(
-        Kind kind, String subject, List<String> instances, double before, double after, long count, boolean sure) {
+        Symptom symptom,
+        String subject,
+        List<String> instances,
+        double before,
+        double after,
+        long count,
+        boolean sure) {
     private static final int NAMES_SHOWN = 3;
     private static final double CANARY_SHARE_MAX = 0.75;
-
-    /** The kinds of harm, the gravest first. The names are stored. */
-    public enum Kind {
-        /** Most instances have died. */
-        DIES,
-        /** 5xx responses. */
-        FAILS,
-        /** 4xx responses in place of successes. */
-        REJECTS,
-        /** Redirects in place of successes. */
-        REDIRECTS,
-        /** No request completes. */
-        SILENT,
-        SLOWS,
-        NEW_ERROR;
-
-        /** Returns the responses that show this kind of harm. */
-        double count(Responses responses) {
-            return switch (this) {
-                case FAILS -> responses.failed();
-                case REJECTS -> responses.rejected();
-                case REDIRECTS -> responses.redirected();
-                case DIES, SILENT, SLOWS, NEW_ERROR -> 0;
-            };
-        }
-    }
 
     public Harm {
         instances = List.copyOf(instances);
@@ -50,26 +30,26 @@ public record Harm(
 
     /** Returns the harm of a report of deaths. */
     public static Harm ofDeaths(int died, int instances, boolean sure) {
-        return new Harm(Kind.DIES, "", List.of(), instances, died, instances, sure);
+        return new Harm(Symptom.DIES, "", List.of(), instances, died, instances, sure);
     }
 
     /** Returns whether this harm should replace an open finding: it is sure, and the other is not or is of a lesser kind. */
     boolean exceeds(Harm open) {
-        return sure && (!open.sure || kind.compareTo(open.kind) < 0);
+        return sure && (!open.sure || symptom.compareTo(open.symptom) < 0);
     }
 
     /** Returns whether more requests are affected than one canary among several instances gets. */
     public boolean exceedsOneCanary() {
-        return sure && kind != Kind.DIES && after > CANARY_SHARE_MAX;
+        return sure && symptom != Symptom.DIES && after > (symptom == Symptom.UNREADY ? 1 : CANARY_SHARE_MAX);
     }
 
     /** Returns whether a write may be meant to have this effect. */
     public boolean mayBeIntended() {
-        return kind == Kind.REDIRECTS || kind == Kind.REJECTS;
+        return symptom == Symptom.REDIRECTS || symptom == Symptom.REJECTS;
     }
 
     Harm limitTo(List<String> names) {
-        return new Harm(kind, subject, names, before, after, count, false);
+        return new Harm(symptom, subject, names, before, after, count, false);
     }
 
     /** Returns the harm in words, with its figures. It quotes no log line, because that may contain a value. */
@@ -77,12 +57,18 @@ public record Harm(
         String requests = count + " requests" + (subject.isEmpty() ? "" : " to " + subject);
         String shares = " (before: " + formatShare(before) + ")";
         String figures =
-                switch (kind) {
+                switch (symptom) {
                     case DIES -> Math.round(after) + " of " + count + " instances died";
+                    case UNREADY -> Math.round(after) + " of " + count + " instances are not ready";
+                    case ABANDONED ->
+                        formatShare(after) + " of " + requests + " were abandoned by their clients" + shares;
                     case FAILS -> formatShare(after) + " of " + requests + " got 5xx responses" + shares;
                     case REJECTS -> formatShare(after) + " of " + requests + " got 4xx responses" + shares;
                     case REDIRECTS -> formatShare(after) + " of " + requests + " were redirected" + shares;
-                    case SILENT -> "no request completed, instead of about " + Math.round(before);
+                    case SILENT ->
+                        subject.isEmpty()
+                                ? "no request completed, instead of about " + Math.round(before)
+                                : "no request to " + subject + " completed, instead of about " + Math.round(before);
                     case SLOWS ->
                         requests + " took " + formatDuration(after) + " on average (before: " + formatDuration(before)
                                 + ")";

@@ -1,7 +1,12 @@
 package dev.attune.health.bake;
 
-import dev.attune.health.routes.Responses;
-import dev.attune.health.routes.Traffic;
+import dev.attune.health.work.ErrorHistory;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Progress;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Slowdown;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.Work;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,62 +19,93 @@ import java.util.function.ToDoubleFunction;
  * Decides whether an application is worse than before its writes. There is no control group, so the thresholds are far wider than those of a
  * canary: a daily peak, a burst, a scanner and a deployment stay within them.
  */
-final class HarmRule {
+public final class HarmRule {
+    public static final int REQUESTS_MIN = 20;
+
     /** Harm must last for two minutes, or for one if it is sure. */
     static final int LASTING_STEPS = 12;
-
-    static final int REQUESTS_MIN = 20;
 
     /** A rise of the share of 5xx responses by this much is an incident. */
     static final double INCIDENT_RISE = 0.1;
 
+    /** With fewer expected requests, silence can be random. */
+    static final int SILENCED_REQUESTS_MIN = 50;
+
+    static final double UNREADY_SHARE = 0.5;
+
     private static final int SURE_STEPS = 6;
     private static final int ROUTE_REQUESTS_MIN = 10;
     private static final int LATEST_REQUESTS_MIN = 5;
-    private static final int TIMED_REQUESTS_MIN = 3;
     private static final int PLAIN_EVENTS_MIN = 3;
-    private static final int SILENCED_REQUESTS_MIN = 50;
     private static final int ERROR_LINES_MIN = 10;
     private static final double SLOWER_FACTOR = 3;
     private static final double SLOWER_SECONDS = 0.02;
+    private static final double ROUTE_SLOWER_FACTOR = 5;
+    private static final double ROUTE_SLOWER_SECONDS = 0.1;
 
     private static final List<Threshold> OF_ALL = List.of(
-            new Threshold(Harm.Kind.FAILS, 0.5, true, true),
-            new Threshold(Harm.Kind.REJECTS, 0.8, true, true),
-            new Threshold(Harm.Kind.REDIRECTS, 0.8, true, true),
-            new Threshold(Harm.Kind.FAILS, INCIDENT_RISE, false, false),
-            new Threshold(Harm.Kind.REJECTS, 0.5, true, false),
-            new Threshold(Harm.Kind.REDIRECTS, 0.5, true, false));
+            new Threshold(Symptom.FAILS, 0.5, Also.SUCCESSES_HALVE, true),
+            new Threshold(Symptom.REJECTS, 0.8, Also.SUCCESSES_HALVE, true),
+            new Threshold(Symptom.ABANDONED, 0.8, Also.SUCCESSES_HALVE, true),
+            new Threshold(Symptom.REDIRECTS, 0.8, Also.SUCCESSES_HALVE, true),
+            new Threshold(Symptom.FAILS, INCIDENT_RISE, Also.NOTHING, false),
+            new Threshold(Symptom.REJECTS, 0.5, Also.SUCCESSES_HALVE, false),
+            new Threshold(Symptom.ABANDONED, 0.25, Also.COUNT_DOUBLES, false),
+            new Threshold(Symptom.REDIRECTS, 0.5, Also.SUCCESSES_HALVE, false));
     private static final List<Threshold> OF_PART = List.of(
-            new Threshold(Harm.Kind.FAILS, 0.8, false, false),
-            new Threshold(Harm.Kind.REJECTS, 0.8, true, false),
-            new Threshold(Harm.Kind.REDIRECTS, 0.8, true, false));
+            new Threshold(Symptom.FAILS, 0.8, Also.NOTHING, false),
+            new Threshold(Symptom.REJECTS, 0.8, Also.SUCCESSES_HALVE, false),
+            new Threshold(Symptom.ABANDONED, 0.8, Also.SUCCESSES_HALVE, false),
+            new Threshold(Symptom.REDIRECTS, 0.8, Also.SUCCESSES_HALVE, false));
 
     private final Reference reference;
     private final List<Period> steps;
 
-    /**
-     * @param rise of the share of such responses
-     * @param halves whether the successes per second must halve too. A scanner adds errors, but takes no successes away
-     */
-    private record Threshold(Harm.Kind kind, double rise, boolean halves, boolean sure) {}
+    /** What must happen besides the rise of a share. */
+    private enum Also {
+        NOTHING,
+        /** A scanner adds errors, but takes no successes away. */
+        SUCCESSES_HALVE,
+        /** Clients always abandon streams, whose share rises whenever other requests are rare. */
+        COUNT_DOUBLES
+    }
+
+    /** @param rise of the share of such responses */
+    private record Threshold(Symptom symptom, double rise, Also also, boolean sure) {}
 
     /** Harm, and how many steps ago it had begun at the latest. */
-    record Found(Harm harm, int stepsSinceOnset) {}
+    public record Found(Harm harm, int stepsSinceOnset) {}
 
     /** @param steps the steps since the first write, oldest first */
-    HarmRule(Reference reference, List<Period> steps) {
+    public HarmRule(Reference reference, List<Period> steps) {
         this.reference = reference;
         this.steps = steps;
     }
 
     /** Returns the clearest harm to the application. */
-    Optional<Found> find(ErrorHistory errors) {
-        return findShare(OF_ALL, "", Period::total, REQUESTS_MIN)
-                .or(this::findSilence)
-                .or(this::findOnRoute)
-                .or(this::findSlowness)
+    public Optional<Found> find(ErrorHistory errors) {
+        Optional<Found> unready = findUnready();
+        return unready.filter(each -> each.harm.sure())
+                .or(() -> findShare(OF_ALL, Period.ALL, REQUESTS_MIN))
+                .or(() -> unready)
+                .or(() -> findSilence(Period.ALL))
+                .or(() -> findOnOperations(each -> findShare(OF_PART, each, ROUTE_REQUESTS_MIN)))
+                .or(() -> findOnOperations(this::findSilence))
+                .or(() -> findSlowness(Period.ALL))
+                .or(() -> findOnOperations(this::findSlowness))
                 .or(() -> findNewError(errors));
+    }
+
+    /** Returns whether a period shows any symptom, however briefly. */
+    boolean showsSymptom(Period now) {
+        Work usual = reference.usual().total();
+        return now.measureUnready() >= UNREADY_SHARE
+                || (reference.covers(Period.ALL)
+                        && (isSlow(Period.ALL, now)
+                                || OF_ALL.stream()
+                                        .anyMatch(each -> each.symptom.measureShare(now.total())
+                                                        >= each.symptom.measureShare(usual) + each.rise
+                                                && meetsCondition(each, Period.ALL, now))));
     }
 
     /** Returns the harm that remains on single instances, with the figures of the first. */
@@ -77,9 +113,11 @@ final class HarmRule {
         List<String> names = new ArrayList<>();
         Found first = null;
         for (String name : reference.usual().instances().names()) {
-            Function<Period, Responses> own = each -> each.instances().get(name);
-            Found found = findShare(OF_PART, "", own, ROUTE_REQUESTS_MIN)
-                    .or(() -> findIdle(name))
+            Function<Period, Period> own = each -> each.limitTo(List.of(name));
+            HarmRule alone = new HarmRule(
+                    reference.limitTo(own::apply), steps.stream().map(own).toList());
+            Found found = alone.findShare(OF_PART, Period.ALL, ROUTE_REQUESTS_MIN)
+                    .or(() -> findSilentInstance(name, alone))
                     .orElse(null);
             if (found == null) continue;
             names.add(name);
@@ -94,139 +132,230 @@ final class HarmRule {
         return Window.find(steps, reference.stepsPerReport(), stepsMin, eventsMin, events);
     }
 
-    private Optional<Found> findOnRoute() {
-        return reference.usual().routes().names().stream()
-                .filter(route -> !route.equals(Traffic.UNMATCHED))
-                .flatMap(route ->
-                        findShare(OF_PART, route, each -> each.routes().get(route), ROUTE_REQUESTS_MIN).stream())
+    private Optional<Found> findOnOperations(Function<String, Optional<Found>> rule) {
+        return reference.usual().operations().names().stream()
+                .filter(each -> !each.equals(Period.UNMATCHED))
+                .flatMap(each -> rule.apply(each).stream())
                 .max(Comparator.comparingLong(each -> each.harm.count()));
     }
 
-    private Optional<Found> findShare(
-            List<Threshold> thresholds, String name, Function<Period, Responses> subject, int requestsMin) {
-        if (!reference.covers(subject)) return Optional.empty();
+    private Optional<Found> findUnready() {
+        if (steps.isEmpty()
+                || Period.sumNewest(steps, reference.stepsPerReport() + 1)
+                        .listUnready()
+                        .isEmpty()) return Optional.empty();
+        double before = reference.latest().listUnready().size();
+        boolean wasReady = before == 0 && reference.knowsLatest();
+        return findUnready(SURE_STEPS, share -> wasReady && share > UNREADY_SHARE, true)
+                .or(() -> findUnready(
+                        LASTING_STEPS,
+                        share -> share
+                                >= UNREADY_SHARE
+                                        + (before == 0 ? 0 : reference.latest().measureUnready()),
+                        false));
+    }
+
+    private Optional<Found> findUnready(int stepsMin, Predicate<Double> isHarm, boolean sure) {
+        return findWindow(stepsMin, 1, Period::countWithReadiness)
+                .filter(window -> window.holds(part -> isHarm.test(part.measureUnready())))
+                .map(window -> {
+                    Period last = window.sumLastPart();
+                    int all = last.countWithReadiness();
+                    return new Found(
+                            new Harm(
+                                    Symptom.UNREADY,
+                                    "",
+                                    List.of(),
+                                    all,
+                                    last.listUnready().size(),
+                                    all,
+                                    sure),
+                            window.countStepsSinceOnset(step -> isHarm.test(step.measureUnready())));
+                });
+    }
+
+    private Optional<Found> findShare(List<Threshold> thresholds, String operation, int requestsMin) {
+        if (!reference.covers(operation)) return Optional.empty();
         // A burst of 70 seconds reaches into each third of a later window, but it has ended by then.
-        Responses newest = Responses.NONE;
-        for (int i = steps.size() - 1; i >= 0 && newest.all() == 0; i--) newest = subject.apply(steps.get(i));
+        Work newest = Work.NONE;
+        for (int i = steps.size() - 1; i >= 0 && newest.all() == 0; i--)
+            newest = steps.get(i).get(operation);
         for (Threshold each : thresholds) {
-            if (each.kind.count(newest) == 0) continue;
+            if (each.symptom.count(newest) == 0) continue;
             Optional<Found> found = findWindow(
-                            each.sure ? SURE_STEPS : LASTING_STEPS, requestsMin, step -> subject.apply(step)
+                            each.sure ? SURE_STEPS : LASTING_STEPS, requestsMin, step -> step.get(operation)
                                     .all())
-                    .flatMap(window -> compareShares(each, name, subject, window));
+                    .flatMap(window -> compareShares(each, operation, window));
             if (found.isPresent()) return found;
         }
         return Optional.empty();
     }
 
-    private Optional<Found> compareShares(
-            Threshold threshold, String name, Function<Period, Responses> subject, Window window) {
-        Harm.Kind kind = threshold.kind;
-        Responses usual = subject.apply(reference.usual());
-        Responses latest = subject.apply(reference.latest());
+    private Optional<Found> compareShares(Threshold threshold, String operation, Window window) {
+        Symptom symptom = threshold.symptom;
+        Work latest = reference.latest().get(operation);
         if (latest.all() < LATEST_REQUESTS_MIN) latest = reference.latest().total();
-        double before = measureShare(kind, usual);
+        double before = symptom.measureShare(reference.usual().get(operation));
         // The write may be an attempt to end an incident.
-        double worst = latest.all() < LATEST_REQUESTS_MIN ? before : Math.max(before, measureShare(kind, latest));
+        double worst = latest.all() < LATEST_REQUESTS_MIN ? before : Math.max(before, symptom.measureShare(latest));
         if (threshold.sure && (worst > before + INCIDENT_RISE || !reference.knowsLatest())) return Optional.empty();
-        if (!window.holds(part -> measureShare(kind, Period.total(part, subject)) >= worst + threshold.rise))
-            return Optional.empty();
+        Predicate<Work> isHarm = work -> symptom.measureShare(work) >= worst + threshold.rise;
+        if (!window.holds(operation, isHarm)) return Optional.empty();
 
-        Responses now = Period.total(window.steps(), subject);
-        boolean halved = 2 * now.succeeded() / window.steps().size()
-                < usual.succeeded() / reference.usual().steps();
-        if (threshold.halves && !halved) return Optional.empty();
-        Harm harm =
-                new Harm(kind, name, List.of(), before, measureShare(kind, now), Math.round(now.all()), threshold.sure);
-        Predicate<Period> isPlain = step -> kind.count(subject.apply(step)) >= PLAIN_EVENTS_MIN
-                && measureShare(kind, subject.apply(step)) >= worst + threshold.rise;
-        return Optional.of(new Found(harm, window.countStepsSinceOnset(isPlain)));
+        Period now = window.sum();
+        if (!meetsCondition(threshold, operation, now)) return Optional.empty();
+        Work work = now.get(operation);
+        return Optional.of(new Found(
+                new Harm(
+                        symptom,
+                        operation,
+                        List.of(),
+                        before,
+                        symptom.measureShare(work),
+                        Math.round(work.all()),
+                        threshold.sure),
+                window.countStepsSinceOnset(step ->
+                        symptom.count(step.get(operation)) >= PLAIN_EVENTS_MIN && isHarm.test(step.get(operation)))));
     }
 
-    static double measureShare(Harm.Kind kind, Responses responses) {
-        return kind.count(responses) / responses.all();
+    private boolean meetsCondition(Threshold threshold, String operation, Period now) {
+        Period usual = reference.usual();
+        double scale = (double) now.steps() / usual.steps();
+        double expected = scale * usual.countSuccesses(operation, usual);
+        return switch (threshold.also) {
+            case NOTHING -> true;
+            case COUNT_DOUBLES ->
+                threshold.symptom.count(now.get(operation)) > 2 * scale * threshold.symptom.count(usual.get(operation));
+            // Spring records an asynchronous request that times out as a 503, and also as a slow success.
+            case SUCCESSES_HALVE ->
+                2 * now.countSuccesses(operation, usual) < expected
+                        || (threshold.symptom == Symptom.FAILS
+                                && 2 * now.get(operation).unavailable() > expected
+                                && isSlow(operation, now));
+        };
     }
 
-    /** Requests that hang are in no metric, so the only evidence is their absence while the instances go on reporting. */
-    private Optional<Found> findSilence() {
-        if (!reference.steady()
-                || !reference.covers(Period::total)
-                || reference.latest().total().all() == 0) return Optional.empty();
-        double perStep = reference.usual().total().all() / reference.usual().steps();
-        return findWindow(LASTING_STEPS, SILENCED_REQUESTS_MIN, any -> perStep)
-                .filter(window ->
-                        window.holds(part -> Period.total(part, Period::total).all() == 0
-                                && part.stream().anyMatch(Period::isHeard)))
-                .map(window -> toSilence(window, perStep * window.steps().size()));
+    /**
+     * Finds that an operation completes no request while the instances go on reporting. That is harm if work is stuck in progress, if all
+     * requests of a steady application have ended, or if as many get an error before a route is matched.
+     */
+    private Optional<Found> findSilence(String operation) {
+        if (!reference.covers(operation)
+                || steps.isEmpty()
+                || steps.get(steps.size() - 1).get(operation).all() > 0) return Optional.empty();
+        double perStep =
+                reference.usual().get(operation).all() / reference.usual().steps();
+        Function<Integer, Optional<Window>> silence = requestsMin -> findWindow(
+                        LASTING_STEPS, requestsMin, any -> perStep)
+                .filter(window -> window.holds(operation, work -> work.all() == 0) && window.holds(Period::isHeard));
+        Optional<Found> stuck = silence.apply(ROUTE_REQUESTS_MIN)
+                .filter(window -> reference.readProgress(reference.latest()) != Progress.STUCK
+                        && window.holds(part -> reference.readProgress(part) == Progress.STUCK))
+                .map(window ->
+                        toSilence(operation, window, perStep * window.steps().size()));
+        if (stuck.isPresent() || reference.latest().get(operation).all() == 0) return stuck;
+        return silence.apply(SILENCED_REQUESTS_MIN)
+                .flatMap(window -> operation.equals(Period.ALL)
+                        ? Optional.of(toSilence(
+                                        operation,
+                                        window,
+                                        perStep * window.steps().size()))
+                                .filter(any -> reference.steady())
+                        : findFiltered(operation, window, perStep));
     }
 
-    /** Finds that an instance which still reports completes none of its usual share of the requests. */
-    private Optional<Found> findIdle(String instance) {
-        double share = reference.usual().instances().get(instance).all()
+    private Optional<Found> findFiltered(String operation, Window window, double perStep) {
+        Period usual = reference.usual();
+        for (Symptom symptom : List.of(Symptom.FAILS, Symptom.REJECTS, Symptom.REDIRECTS)) {
+            double before = symptom.count(usual.get(Period.UNMATCHED)) / usual.steps();
+            ToDoubleFunction<Period> excess = part -> symptom.count(part.get(Period.UNMATCHED)) - before * part.steps();
+            // Far more of them are a scanner's.
+            if (window.holds(part -> excess.applyAsDouble(part) > perStep * part.steps() / 2
+                    && excess.applyAsDouble(part) < perStep * part.steps() * 2)) {
+                long count = Math.round(excess.applyAsDouble(window.sum()));
+                return Optional.of(new Found(
+                        new Harm(
+                                symptom,
+                                operation,
+                                List.of(),
+                                symptom.measureShare(usual.get(operation)),
+                                1,
+                                count,
+                                false),
+                        window.countStepsSinceOnset(any -> false)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Finds that an instance which still reports completes none of its usual share of the requests, and is not merely idle. */
+    private Optional<Found> findSilentInstance(String instance, HarmRule alone) {
+        double share = alone.reference.usual().total().all()
                 / reference.usual().total().all();
         if (!(share > 0)) return Optional.empty();
-        ToDoubleFunction<Period> expected = each -> share * each.total().all();
-        return findWindow(LASTING_STEPS, SILENCED_REQUESTS_MIN, expected)
-                .filter(window -> window.holds(part -> Period.total(
-                                                part, each -> each.instances().get(instance))
-                                        .all()
-                                == 0
-                        && part.stream().anyMatch(each -> each.instances().contains(instance))))
+        Predicate<Period> isSilent =
+                own -> own.isHeard() && own.total().all() == 0 && alone.reference.readProgress(own) != Progress.IDLE;
+        return findWindow(
+                        LASTING_STEPS,
+                        SILENCED_REQUESTS_MIN,
+                        each -> share * each.total().all())
+                .filter(window -> window.holds(part -> isSilent.test(part.limitTo(List.of(instance)))))
                 .map(window -> toSilence(
-                        window, window.steps().stream().mapToDouble(expected).sum()));
+                        Period.ALL, window, share * window.sum().total().all()));
     }
 
-    private static Found toSilence(Window window, double expected) {
+    private static Found toSilence(String operation, Window window, double expected) {
         return new Found(
-                new Harm(Harm.Kind.SILENT, "", List.of(), expected, 0, 0, false),
+                new Harm(Symptom.SILENT, operation, List.of(), expected, 0, 0, false),
                 window.countStepsSinceOnset(any -> false));
     }
 
-    private Optional<Found> findSlowness() {
-        if (!reference.covers(Period::total)
-                || measureDurations(List.of(reference.latest())).isSlow()) return Optional.empty();
-        return findWindow(LASTING_STEPS, REQUESTS_MIN, each -> measureDurations(List.of(each)).count)
-                .filter(window -> window.holds(part -> measureDurations(part).isSlow()))
+    /** A long poll can hide the slowness of other operations in the total, so each is compared alone too. */
+    private Optional<Found> findSlowness(String operation) {
+        if (reference.isTooShort()
+                || reference.usual().get(operation).timed() < ROUTE_REQUESTS_MIN
+                || isSlow(operation, reference.latest())) return Optional.empty();
+        return findWindow(LASTING_STEPS, REQUESTS_MIN, each -> measure(operation, each)
+                        .count())
+                // Adding up all operations is expensive.
+                .filter(window -> operation.equals(Period.ALL)
+                        || window.holds(
+                                operation,
+                                work -> work.meanSeconds()
+                                        > ROUTE_SLOWER_FACTOR
+                                                * reference
+                                                        .usual()
+                                                        .get(operation)
+                                                        .meanSeconds()))
+                .filter(window -> window.holds(part -> isSlow(operation, part)))
                 .map(window -> {
-                    Durations all = measureDurations(window.steps());
+                    Slowdown all = measure(operation, window.sum());
                     Harm harm = new Harm(
-                            Harm.Kind.SLOWS,
-                            "",
+                            Symptom.SLOWS,
+                            operation,
                             List.of(),
-                            all.expected / all.count,
-                            all.actual / all.count,
-                            Math.round(all.count),
+                            all.expected() / all.count(),
+                            all.actual() / all.count(),
+                            Math.round(all.count()),
                             false);
-                    return new Found(harm, window.countStepsSinceOnset(step -> {
-                        Durations own = measureDurations(List.of(step));
-                        return own.count >= PLAIN_EVENTS_MIN && own.isSlow();
-                    }));
+                    return new Found(
+                            harm,
+                            window.countStepsSinceOnset(step ->
+                                    measure(operation, step).count() >= PLAIN_EVENTS_MIN && isSlow(operation, step)));
                 });
     }
 
-    /** The seconds that some requests took, and that the same requests usually take. */
-    private record Durations(double count, double actual, double expected) {
-        boolean isSlow() {
-            return count > 0 && actual >= Math.max(SLOWER_FACTOR * expected, expected + SLOWER_SECONDS * count);
-        }
+    private Slowdown measure(String operation, Period period) {
+        return Slowdown.measure(operation, period, reference.usual());
     }
 
-    /** Compares each route with itself, so that another mix of requests is no slowdown. */
-    private Durations measureDurations(List<Period> periods) {
-        double count = 0;
-        double actual = 0;
-        double expected = 0;
-        for (Period period : periods) {
-            for (String route : period.routes().names()) {
-                Responses usual = reference.usual().routes().get(route);
-                if (usual.timed() < TIMED_REQUESTS_MIN) continue;
-                Responses now = period.routes().get(route);
-                count += now.timed();
-                actual += now.seconds();
-                expected += now.timed() * usual.meanSeconds();
-            }
-        }
-        return new Durations(count, actual, expected);
+    private boolean isSlow(String operation, Period period) {
+        Slowdown found = measure(operation, period);
+        return found.count() > 0
+                && found.actual()
+                        >= (operation.equals(Period.ALL)
+                                ? found.limit(SLOWER_FACTOR, SLOWER_SECONDS)
+                                : found.limit(ROUTE_SLOWER_FACTOR, ROUTE_SLOWER_SECONDS));
     }
 
     private Optional<Found> findNewError(ErrorHistory errors) {
@@ -244,7 +373,7 @@ final class HarmRule {
         return findWindow(LASTING_STEPS, ERROR_LINES_MIN, lines).map(window -> {
             double count = window.steps().stream().mapToDouble(lines).sum();
             return new Found(
-                    new Harm(Harm.Kind.NEW_ERROR, template, List.of(), 0, count, Math.round(count), false),
+                    new Harm(Symptom.NEW_ERROR, template, List.of(), 0, count, Math.round(count), false),
                     window.countStepsSinceOnset(step -> lines.applyAsDouble(step) > 0));
         });
     }

@@ -1,10 +1,15 @@
 package dev.attune.health.bake;
 
-import dev.attune.health.routes.Responses;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.Table;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
 import java.util.List;
 import java.util.function.Function;
 
-/** Decides whether harm has ended. It needs no reference, so a new leader can end what an earlier one has found. */
+/** Decides whether harm has ended. That needs no reference, so a new leader can end what an earlier one has found. */
 final class RecoveryRule {
     private static final int STEPS_MIN = 6;
     private static final int REQUESTS_MIN = 5;
@@ -17,46 +22,54 @@ final class RecoveryRule {
 
     /** Returns whether the newest of these steps show a recovery. The absence of data is none, unless the harmed instances have left. */
     static boolean hasRecovered(Harm harm, List<Period> steps, TrafficLog log) {
-        if (harm.kind() == Harm.Kind.NEW_ERROR)
+        if (harm.symptom() == Symptom.NEW_ERROR)
             return steps.size() >= HarmRule.LASTING_STEPS
                     && log.isReporting()
-                    && log.errors.findLastStep(harm.subject()) < log.step() - HarmRule.LASTING_STEPS;
-        if (harm.instances().isEmpty())
-            return isWell(
-                    harm,
-                    steps,
-                    each -> harm.subject().isEmpty()
-                            ? each.total()
-                            : each.routes().get(harm.subject()));
+                    && log.errors().findLastStep(harm.subject()) < log.step() - HarmRule.LASTING_STEPS;
+        if (harm.symptom() == Symptom.UNREADY)
+            return steps.size() >= STEPS_MIN
+                    && Period.sumNewest(steps, STEPS_MIN).measureUnready() < HarmRule.UNREADY_SHARE;
+        if (harm.instances().isEmpty()) return isWell(harm, steps, each -> each.get(harm.subject()));
         return harm.instances().stream()
                 .allMatch(name -> hasLeft(name, steps)
                         || isWell(harm, steps, each -> each.instances().get(name)));
     }
 
+    /** Returns whether the last minute shows any symptom. A slow dependency that begins to time out has not recovered. */
+    static boolean showsSymptom(Reference reference, List<Period> steps) {
+        Period now = Period.sumNewest(steps, STEPS_MIN);
+        boolean mostFail = now.total().all() >= REQUESTS_MIN
+                && 2 * (now.total().errors() + now.total().abandoned())
+                        > now.total().all();
+        return (mostFail && !reference.covers(Period.ALL)) || new HarmRule(reference, steps).showsSymptom(now);
+    }
+
     /** Returns whether the last minute shows the harm on several instances. */
     static boolean isWidespread(Harm harm, List<Period> steps) {
-        if (harm.kind() == Harm.Kind.SILENT) return harm.instances().isEmpty();
-        if (harm.kind() == Harm.Kind.DIES
-                || harm.kind() == Harm.Kind.NEW_ERROR
-                || !harm.subject().isEmpty()) return false;
-        ResponseTable instances = Period.sum(steps.subList(Math.max(0, steps.size() - STEPS_MIN), steps.size()))
-                .instances();
-        return instances.names().stream()
-                        .map(instances::get)
-                        .filter(each -> each.all() >= REQUESTS_MIN && !isWell(harm, each))
-                        .count()
-                > 1;
+        if (!harm.subject().isEmpty() || !harm.instances().isEmpty()) return false;
+        Table<Work> instances = Period.sumNewest(steps, STEPS_MIN).instances();
+        return switch (harm.symptom()) {
+            case DIES, NEW_ERROR -> false;
+            case SILENT -> true;
+            case UNREADY -> harm.after() > 1;
+            case FAILS, REJECTS, ABANDONED, REDIRECTS, SLOWS ->
+                instances.names().stream()
+                                .map(instances::get)
+                                .filter(each -> each.all() >= REQUESTS_MIN && !isWell(harm, each))
+                                .count()
+                        > 1;
+        };
     }
 
     private static boolean hasLeft(String instance, List<Period> steps) {
-        List<Period> newest = steps.subList(Math.max(0, steps.size() - HarmRule.LASTING_STEPS), steps.size());
+        List<Period> newest = Period.takeNewest(steps, HarmRule.LASTING_STEPS);
         return newest.size() == HarmRule.LASTING_STEPS
                 && newest.stream().anyMatch(Period::isHeard)
                 && newest.stream().noneMatch(each -> each.instances().contains(instance));
     }
 
-    private static boolean isWell(Harm harm, List<Period> steps, Function<Period, Responses> subject) {
-        Responses now = Responses.NONE;
+    private static boolean isWell(Harm harm, List<Period> steps, Function<Period, Work> subject) {
+        Work now = Work.NONE;
         for (int length = 1; length <= steps.size(); length++) {
             now = now.plus(subject.apply(steps.get(steps.size() - length)));
             if (length >= STEPS_MIN && now.all() >= REQUESTS_MIN) return isWell(harm, now);
@@ -64,13 +77,15 @@ final class RecoveryRule {
         return false;
     }
 
-    private static boolean isWell(Harm harm, Responses now) {
-        boolean serves = now.succeeded() > 0;
-        return switch (harm.kind()) {
-            case FAILS -> serves && HarmRule.measureShare(harm.kind(), now) < harm.before() + FAILING_MARGIN;
-            case REJECTS, REDIRECTS -> serves && HarmRule.measureShare(harm.kind(), now) < harm.before() + SHARE_MARGIN;
+    private static boolean isWell(Harm harm, Work now) {
+        Symptom symptom = harm.symptom();
+        boolean serves = now.served() > 0;
+        return switch (symptom) {
+            case FAILS -> serves && symptom.measureShare(now) < harm.before() + FAILING_MARGIN;
+            case ABANDONED -> serves && symptom.measureShare(now) < harm.before() + SHARE_MARGIN / 2;
+            case REJECTS, REDIRECTS -> serves && symptom.measureShare(now) < harm.before() + SHARE_MARGIN;
             case SLOWS -> now.meanSeconds() < Math.max(SLOWER_FACTOR * harm.before(), harm.before() + SLOWER_SECONDS);
-            case DIES, SILENT, NEW_ERROR -> 2 * now.failed() < now.all();
+            case DIES, UNREADY, SILENT, NEW_ERROR -> 2 * (now.errors() + now.abandoned()) < now.all();
         };
     }
 }

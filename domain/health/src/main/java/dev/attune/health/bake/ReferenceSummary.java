@@ -1,13 +1,19 @@
 package dev.attune.health.bake;
 
-import dev.attune.health.routes.Responses;
-import java.util.ArrayList;
+import dev.attune.health.work.InstanceState;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Table;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
 
 /**
  * How an application did before a step, small enough to store for the next leader. The names are stored.
@@ -19,48 +25,75 @@ import java.util.TreeMap;
 public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerReport, boolean steady) {
     private static final int ROWS_MAX = 40;
 
-    /** The totals of some steps. Each row has the {@linkplain Responses#toList figures} of some responses. */
+    /** The totals of some steps. A list has the components of a {@link Work} or an {@link InstanceState}, in their order. */
     public record Part(
             int steps,
+            double exposure,
             List<Float> total,
-            SortedMap<String, List<Float>> routes,
+            SortedMap<String, List<Float>> operations,
+            boolean knowsOperations,
             SortedMap<String, List<Float>> instances,
+            SortedMap<String, List<Float>> states,
             boolean incomplete) {
 
         private static Part of(Period period) {
+            List<String> instances = listBusiest(period.instances());
             return new Part(
                     period.steps(),
-                    period.total().toList(),
-                    selectBusiest(period.routes()),
-                    selectBusiest(period.instances()),
+                    period.exposure(),
+                    toList(period.total()),
+                    toMap(period.operations().select(listBusiest(period.operations()))),
+                    period.knowsOperations(),
+                    toMap(period.instances().select(instances)),
+                    toMap(period.states().select(instances)),
                     period.incomplete());
         }
 
-        private static SortedMap<String, List<Float>> selectBusiest(ResponseTable table) {
-            List<String> names = new ArrayList<>(table.names());
-            names.sort(Comparator.comparingDouble(each -> -table.get(each).all()));
-            SortedMap<String, List<Float>> rows = new TreeMap<>();
-            names.stream()
+        private static List<String> listBusiest(Table<Work> table) {
+            return table.names().stream()
+                    .sorted(Comparator.comparingDouble(each -> -table.get(each).all()))
                     .limit(ROWS_MAX)
-                    .forEach(each -> rows.put(each, table.get(each).toList()));
+                    .toList();
+        }
+
+        private static SortedMap<String, List<Float>> toMap(Table<?> table) {
+            SortedMap<String, List<Float>> rows = new TreeMap<>();
+            table.names().forEach(each -> rows.put(each, toList(table.get(each))));
             return rows;
         }
 
-        private Period toPeriod() {
-            return new Period(steps, Responses.of(total), toTable(routes), toTable(instances), Map.of(), incomplete);
+        private static List<Float> toList(Table.Row row) {
+            return DoubleStream.of(row.toArray()).mapToObj(each -> (float) each).toList();
         }
 
-        private static ResponseTable toTable(Map<String, List<Float>> rows) {
-            SortedMap<String, Responses> table = new TreeMap<>();
-            rows.forEach((name, figures) -> table.put(name, Responses.of(figures)));
-            return table.isEmpty() ? ResponseTable.EMPTY : new ResponseTable(table);
+        private Period toPeriod() {
+            return new Period(
+                    steps,
+                    exposure,
+                    Work.of(toArray(total)),
+                    Table.NO_WORK.with(read(operations, Work::of)),
+                    knowsOperations,
+                    Table.NO_WORK.with(read(instances, Work::of)),
+                    Table.NO_STATES.with(read(states, InstanceState::of)),
+                    Map.of(),
+                    incomplete);
+        }
+
+        private static <R> Map<String, R> read(Map<String, List<Float>> rows, Function<double[], R> reader) {
+            Map<String, R> read = new TreeMap<>();
+            rows.forEach((name, figures) -> read.put(name, reader.apply(toArray(figures))));
+            return read;
+        }
+
+        private static double[] toArray(List<Float> figures) {
+            return figures.stream().mapToDouble(Float::doubleValue).toArray();
         }
     }
 
     /** Returns the summary of the present; empty if the log is too short to compare a write with. */
     public static Optional<ReferenceSummary> read(TrafficLog log) {
         return Optional.of(log.readReference(log.step()))
-                .filter(each -> each.covers(Period::total))
+                .filter(each -> each.covers(Period.ALL))
                 .map(ReferenceSummary::of);
     }
 
@@ -79,12 +112,13 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
     }
 
     /** The log templates are not stored, so no error counts as new. */
-    Reference toReference() {
-        return new Reference(step, usual.toPeriod(), latest.toPeriod(), stepsPerReport, false, steady);
+    Reference toReference(double stepSeconds) {
+        return new Reference(step, usual.toPeriod(), latest.toPeriod(), stepSeconds, stepsPerReport, false, steady);
     }
 
     /** Returns a reference that is too short, with this summary's usual traffic in place of its own. */
     Reference complete(Reference recent) {
-        return new Reference(recent.step(), usual.toPeriod(), recent.latest(), stepsPerReport, false, steady);
+        return new Reference(
+                recent.step(), usual.toPeriod(), recent.latest(), recent.stepSeconds(), stepsPerReport, false, steady);
     }
 }

@@ -1,5 +1,7 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Work;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,8 +30,8 @@ record Window(List<List<Period>> parts) {
             return Optional.of(split(
                             steps.subList(steps.size() - length, steps.size()),
                             Math.min(PARTS, length / stepsPerReport)))
-                    .filter(found -> found.holds(
-                            part -> part.stream().mapToDouble(events).sum() > 0));
+                    .filter(found -> found.parts.stream()
+                            .allMatch(part -> part.stream().mapToDouble(events).sum() > 0));
         }
         return Optional.empty();
     }
@@ -40,8 +42,22 @@ record Window(List<List<Period>> parts) {
                 .toList());
     }
 
-    boolean holds(Predicate<List<Period>> condition) {
-        return parts.stream().allMatch(condition);
+    /** Returns whether each part meets a condition. */
+    boolean holds(Predicate<Period> condition) {
+        return parts.stream().map(Period::sum).allMatch(condition);
+    }
+
+    /** Returns whether the work of an operation meets a condition in each part. */
+    boolean holds(String operation, Predicate<Work> condition) {
+        return parts.stream().allMatch(part -> condition.test(Period.total(part, each -> each.get(operation))));
+    }
+
+    Period sum() {
+        return Period.sum(steps());
+    }
+
+    Period sumLastPart() {
+        return Period.sum(parts.get(parts.size() - 1));
     }
 
     List<Period> steps() {

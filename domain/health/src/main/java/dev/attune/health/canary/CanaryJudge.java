@@ -1,13 +1,12 @@
 package dev.attune.health.canary;
 
-import dev.attune.health.bake.CanaryRule;
 import dev.attune.health.bake.Harm;
-import dev.attune.health.bake.TrafficLog;
-import dev.attune.health.bake.Visibility;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageReview;
 import dev.attune.health.verdict.Guard;
 import dev.attune.health.verdict.Verdict;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,15 +64,23 @@ public final class CanaryJudge {
         String reason = review.stage().reason();
         if (verdict.rollsBack() || review.concern() == StageReview.Concern.DOUBTFUL)
             return new Decision(Result.FAILED, reason);
-        if (verdict == Verdict.OK) return new Decision(Result.PASSED, reason);
+        if (verdict == Verdict.OK)
+            return rule.lacksStatus()
+                    ? new Decision(
+                            Result.NOT_JUDGED,
+                            "the metric of the requests has no HTTP status, so failures are invisible")
+                    : new Decision(Result.PASSED, reason);
         if (visibility != null && visibility != Visibility.CANARY)
             return new Decision(Result.NOT_JUDGED, "it " + visibility.describeGap());
         // Guards decide nothing beside a deployment, so clear harm must not wait for them. If all instances have it, it
         // may have another cause.
         boolean actsEarly = verdict == Verdict.CONFOUNDED
                 && rule.findOnAll(log).filter(Harm::exceedsOneCanary).isEmpty();
-        Optional<Harm> harm =
-                rule.findOnCanaries(log, stage.canaries).filter(each -> stage.isOverdue || (actsEarly && each.sure()));
+        Optional<Harm> harm = rule.findOnCanaries(log, stage.canaries)
+                .filter(each -> stage.isOverdue || (actsEarly && each.sure()))
+                .filter(each -> each.symptom() != Symptom.SILENT
+                        || !rule.readCondition(log, stage.canaries, stage.changedStep)
+                                .isIdle());
         if (harm.isPresent()) return new Decision(Result.FAILED, harm.get().describe());
         if (!stage.isOverdue) return new Decision(Result.WAITING, reason);
         if (review.concern() == StageReview.Concern.VANISHING) return new Decision(Result.FAILED, reason);

@@ -2,29 +2,15 @@ package dev.attune.health.guards;
 
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.Verdict;
-import dev.attune.signals.series.RequestMetric;
-import dev.attune.signals.series.RequestShape;
 import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SentMetrics;
 import dev.attune.signals.series.SignalQuery;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Checks that an application sends the metrics that a guard reads. */
 public final class GuardMetrics {
-    private static final List<RequestShape> USUAL_SHAPES = HttpMetrics.listShapes(null);
-
     private GuardMetrics() {}
-
-    /**
-     * Returns the metrics whose totals the default guards read.
-     *
-     * @param own the application's own request metric; null if it has named none
-     */
-    public static List<RequestShape> listRequestShapes(@Nullable RequestMetric own) {
-        return own == null ? USUAL_SHAPES : HttpMetrics.listShapes(own);
-    }
 
     /** Returns the selectors of the default guards. */
     public static List<Selector> listHttpSelectors() {
@@ -60,7 +46,7 @@ public final class GuardMetrics {
         List<Selector> read = guard.selectors();
         if (guard instanceof GuardSpec.Http)
             read = HttpMetrics.find(sent)
-                    .map(each -> List.of(each.all(), each.seconds()))
+                    .map(each -> List.of(each.all(), each.durations()))
                     .orElse(List.of());
         if (guard instanceof GuardSpec.NewErrors) read = List.of(Selector.of("log_lines_total"));
         return query.findLoss(read, instances, sinceMillis)

@@ -81,7 +81,7 @@ public final class GuardSampler {
                 new RouteLatencies(query, metrics, both, 2 * INSTANCES_MAX, ends).estimateSeconds(instances, ends);
         // Without routes, only the plain mean is known.
         return Double.isNaN(seconds)
-                ? sum(query.totals(metrics.seconds())::sum, instances, end)
+                ? sum(metrics.readSeconds(query::totals)::sum, instances, end)
                         / sum(query.totals(metrics.timed())::count, instances, end)
                 : seconds;
     }

@@ -40,6 +40,8 @@ record HttpGuardEvaluator(
         List<String> baseline,
         StageReadings.Change change,
         Disturbances disturbances) {
+    private static final String IDLE = "the canaries are idle: nothing hangs, but their callers have left";
+
     private static final int STEPS_BEFORE = 18;
     private static final int STEPS_LATEST = 3;
     private static final int STEPS_OF_LIMIT = 6;
@@ -69,10 +71,11 @@ record HttpGuardEvaluator(
     /** With fewer expected requests, silence can be random. */
     private static final double EXPECTED_MIN = 20;
 
-    GuardVerdict evaluate(GuardSpec.Http spec, HttpMetrics metrics) {
+    /** @param isIdle whether requests that the canaries lack have just not arrived */
+    GuardVerdict evaluate(GuardSpec.Http spec, HttpMetrics metrics, boolean isIdle) {
         if (spec.aspect() == GuardSpec.Http.Aspect.LATENCY)
             return checkLimit(spec, metrics).orElseGet(() -> evaluateLatency(spec.guard(), metrics));
-        GuardVerdict throughput = evaluateThroughput(spec.guard(), metrics);
+        GuardVerdict throughput = evaluateThroughput(spec.guard(), metrics, isIdle);
         if (metrics.byRoute()) return throughput;
         return Stream.of(
                         findLoss(spec.guard(), metrics.answered(), metrics.accepted(), "the share of 4xx responses"),
@@ -87,7 +90,7 @@ record HttpGuardEvaluator(
     Optional<GuardVerdict> checkLimit(GuardSpec spec, HttpMetrics metrics) {
         long[] minute = newest(endsAfter(), STEPS_OF_LIMIT);
         if (!spec.limitsLatency() || minute.length < STEPS_LATEST) return Optional.empty();
-        StepTotals seconds = query.totals(metrics.seconds());
+        StepTotals seconds = metrics.readSeconds(query::totals);
         StepTotals requests = query.totals(metrics.timed());
         double mean = LongStream.of(minute)
                         .mapToDouble(end -> seconds.sumAll(canaries, end))
@@ -111,7 +114,7 @@ record HttpGuardEvaluator(
 
     /** With several routes, the plain mean is noisy. Unless routes are compared, it still fails a release that makes a rare one much slower. */
     private GuardVerdict evaluateLatency(Guard guard, HttpMetrics metrics) {
-        StepTotals seconds = query.totals(metrics.seconds());
+        StepTotals seconds = metrics.readSeconds(query::totals);
         StepTotals requests = query.totals(metrics.timed());
         GuardVerdict plain = compareDurations(
                 guard,
@@ -260,7 +263,7 @@ record HttpGuardEvaluator(
         return new CountSeries(points);
     }
 
-    private GuardVerdict evaluateThroughput(Guard guard, HttpMetrics metrics) {
+    private GuardVerdict evaluateThroughput(Guard guard, HttpMetrics metrics, boolean isIdle) {
         long observed = query.steps().times(endsAfter().length);
         StepTotals requests = query.totals(metrics.accepted());
         Completed all = countCompleted(requests, observed);
@@ -273,6 +276,8 @@ record HttpGuardEvaluator(
         Completed recent = countCompleted(requests, Math.min(observed, stall));
         for (Completed each : List.of(recent, all)) {
             if (each.expected >= EXPECTED_MIN && each.actual <= STALL_SHARE * each.expected) {
+                if (isIdle && !isRefusing(each, metrics))
+                    return verdict(guard, Verdict.INCONCLUSIVE, each.actual / each.expected - 1, IDLE);
                 if (query.mayLackReports(each.windowMillis)) return reportRefusedReports(guard);
                 return verdict(
                         guard,
@@ -295,7 +300,8 @@ record HttpGuardEvaluator(
         double least = (1 - guard.margin()) * all.expected;
         String measured = describe("the rate of requests", relative, guard, nameReference(all.hasHistory)) + ": "
                 + Math.round(all.actual) + " completed, " + Math.round(all.expected) + " expected";
-        if (all.actual >= least) return verdict(guard, Verdict.OK, relative, measured);
+        if (all.actual >= least || (isIdle && !isRefusing(all, metrics)))
+            return verdict(guard, Verdict.OK, relative, measured);
         if (query.mayLackReports(observed)) return reportRefusedReports(guard);
         // Without a history the instances may always have had unequal shares, and without a baseline the load may have
         // fallen.
@@ -306,6 +312,12 @@ record HttpGuardEvaluator(
         return proven
                 ? verdict(guard, Verdict.REGRESSION, relative, measured)
                 : verdict(guard, Verdict.INCONCLUSIVE, relative, measured + ", but this may have another cause");
+    }
+
+    /** Returns whether the missing requests did arrive, and were refused or abandoned. */
+    private boolean isRefusing(Completed accepted, HttpMetrics metrics) {
+        double arrived = countCompleted(query.totals(metrics.all()), accepted.windowMillis).actual;
+        return 2 * (arrived - accepted.actual) > accepted.expected - accepted.actual;
     }
 
     /** The requests of all canaries in a window. {@code expected} is NaN if there is nothing to compare with. */

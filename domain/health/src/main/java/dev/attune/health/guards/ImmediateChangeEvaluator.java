@@ -51,7 +51,7 @@ public record ImmediateChangeEvaluator(SignalQuery query, Facts facts, long chan
             } else if (each instanceof GuardSpec.Http http) {
                 verdicts.add(new HttpGuardEvaluator(
                                 query, List.copyOf(query.instanceIds()), List.of(), change, Disturbances.NONE)
-                        .evaluate(http, HttpMetrics.find(sent).orElseThrow()));
+                        .evaluate(http, HttpMetrics.find(sent).orElseThrow(), false));
             } else if (each instanceof GuardSpec.Level level) {
                 verdicts.add(BeforeAfter.evaluate(
                         level.guard(), points(level.expression(), true), points(level.expression(), false)));

@@ -23,12 +23,11 @@ final class RouteLatencies {
 
     /** Takes the usual durations from some steps of the first candidates whose routes are recorded. */
     RouteLatencies(SignalQuery query, HttpMetrics metrics, List<String> candidates, int instancesMax, long[] ends) {
-        Map<List<String>, StepTotals> durations =
-                query.routes(metrics.seconds()).splitBy(metrics.durationLabels());
+        Map<Object, StepTotals> durations = metrics.readSeconds(query::routes).splitBy(metrics::findDurationKey);
         StepTotals timed = query.routes(metrics.timed());
         List<String> instances =
                 candidates.stream().filter(timed::isSentBy).limit(instancesMax).toList();
-        timed.splitBy(metrics.durationLabels()).forEach((route, requests) -> {
+        timed.splitBy(metrics::findDurationKey).forEach((route, requests) -> {
             query.checkLimit();
             StepTotals seconds = durations.get(route);
             if (seconds == null) return;

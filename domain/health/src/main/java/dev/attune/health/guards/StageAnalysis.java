@@ -81,16 +81,37 @@ public record StageAnalysis(
         SentMetrics sent = store.metricNames(nowMillis);
         Optional<HttpMetrics> metrics = findHttpMetrics(guards, sent);
         return evaluate(
-                evaluator, guards, stage, earlier, new Inputs(sent, metrics, metrics.flatMap(requests()::findRepair)));
+                evaluator,
+                guards,
+                stage,
+                earlier,
+                new Inputs(sent, metrics, metrics.flatMap(requests()::findRepair), false));
     }
 
-    /** Like {@link #evaluate}, but the HTTP guards also compare each route, and the fleet with its state before the rollout. */
+    /**
+     * Like {@link #evaluate}, but the HTTP guards also compare each route, and the fleet with its state before the rollout. They also read the
+     * canaries' readiness and work in progress.
+     */
     public StageReview review(
             StageEvaluator evaluator,
             List<GuardSpec> guards,
             StageEvidence stage,
             Map<String, Double> earlier,
-            TrafficHistory beforeRollout) {
+            TrafficHistory beforeRollout,
+            CanaryCondition condition) {
+        StageReview review = reviewRequests(evaluator, guards, stage, earlier, beforeRollout, condition.isIdle());
+        return guards.stream().anyMatch(each -> each instanceof GuardSpec.Http && isCritical(each))
+                ? condition.applyTo(review)
+                : review;
+    }
+
+    private StageReview reviewRequests(
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            TrafficHistory beforeRollout,
+            boolean isIdle) {
         SentMetrics sent = store.metricNames(nowMillis);
         HttpMetrics found = findHttpMetrics(guards, sent).orElse(null);
         if (found == null
@@ -98,13 +119,13 @@ public record StageAnalysis(
                         .anyMatch(each -> each instanceof GuardSpec.Http
                                 && evaluateDropped(each, sent).isPresent()))
             return StageReview.of(evaluate(evaluator, guards, stage, earlier));
-        TrafficReader reader = new TrafficReader(query(), found);
+        TrafficReader reader = new TrafficReader(query(), found, sent);
         boolean knowsRoutes = reader.knowsRoutes(requests());
         HttpMetrics metrics =
                 found.with(reader.hasRoutes() && knowsRoutes ? HttpMetrics.Review.ROUTES : HttpMetrics.Review.TOTALS);
-        Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics));
+        Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics), isIdle);
         StageReview review = StageReview.of(evaluate(evaluator, guards, stage, earlier, inputs));
-        StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent());
+        StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent(), isIdle);
         for (GuardSpec guard : guards)
             if (guard instanceof GuardSpec.Http http)
                 review = reviewer.review(
@@ -130,14 +151,23 @@ public record StageAnalysis(
     /** Returns the HTTP traffic of all instances before the change. */
     public TrafficHistory readFleetHistory() {
         List<String> instances = List.copyOf(fleet.cohorts().keySet());
-        return HttpMetrics.find(store.metricNames(nowMillis))
-                .map(metrics -> new TrafficReader(query(), metrics))
+        SentMetrics sent = store.metricNames(nowMillis);
+        return HttpMetrics.find(sent)
+                .map(metrics -> new TrafficReader(query(), metrics, sent))
                 .map(reader -> TrafficHistory.of(
                         reader.read(instances, requests().endsOfHistory()), reader.countStepsPerReport(instances)))
                 .orElse(TrafficHistory.UNKNOWN);
     }
 
-    private record Inputs(SentMetrics sent, Optional<HttpMetrics> http, Optional<RepairDetector.Repair> repair) {}
+    private record Inputs(
+            SentMetrics sent, Optional<HttpMetrics> http, Optional<RepairDetector.Repair> repair, boolean isIdle) {
+        /** Returns whether a guard counts requests that are known not to hang. */
+        boolean isIdleFor(GuardSpec guard) {
+            return isIdle
+                    && guard instanceof GuardSpec.Events events
+                    && http.filter(each -> each.all().equals(events.exposure())).isPresent();
+        }
+    }
 
     private static Optional<HttpMetrics> findHttpMetrics(List<GuardSpec> guards, SentMetrics sent) {
         return guards.stream().anyMatch(GuardSpec.Http.class::isInstance) ? HttpMetrics.find(sent) : Optional.empty();
@@ -193,12 +223,12 @@ public record StageAnalysis(
                 .filter(each -> GuardMetrics.evaluateUnsent(each, sent).isEmpty())
                 .map(each -> HttpMetrics.resolve(each, sent))
                 .toList();
-        StageVerdict verdict = evaluateMeasured(evaluator, measured, stage, earlier);
+        StageVerdict verdict = evaluateMeasured(evaluator, measured, stage, earlier, inputs);
         for (GuardSpec guard : excused)
             verdict = verdict.with(repair.orElseThrow().pass(guard.guard()), false);
         for (GuardSpec guard : measured) {
             if (!(guard instanceof GuardSpec.Http http)) continue;
-            GuardVerdict result = requests().evaluate(http, inputs.http.orElseThrow());
+            GuardVerdict result = requests().evaluate(http, inputs.http.orElseThrow(), inputs.isIdle);
             boolean isPastLimit = guard.limitsLatency() && result.verdict() == Verdict.FAST_FAIL;
             verdict = verdict.with(
                     result,
@@ -215,7 +245,11 @@ public record StageAnalysis(
     }
 
     private StageVerdict evaluateMeasured(
-            StageEvaluator evaluator, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
+            StageEvaluator evaluator,
+            List<GuardSpec> guards,
+            StageEvidence stage,
+            Map<String, Double> earlier,
+            Inputs inputs) {
         boolean hasBaseline = !fleet.on(ComparisonSide.BASELINE).isEmpty();
         List<GuardEvidence> compared = new ArrayList<>();
         List<GuardSpec.Level> uncompared = new ArrayList<>();
@@ -235,7 +269,7 @@ public record StageAnalysis(
                     .read(guard, earlier.getOrDefault(guard.guard().name(), 0.0), nowMillis);
             if (evidence.isEmpty()) continue;
             compared.add(evidence.get());
-            if (guard.guard().critical() && hasStalled(guard, evidence.get()))
+            if (guard.guard().critical() && !inputs.isIdleFor(guard) && hasStalled(guard, evidence.get()))
                 stalled = guard.guard().name();
         }
         StageVerdict verdict = evaluator.evaluate(new StageEvidence(

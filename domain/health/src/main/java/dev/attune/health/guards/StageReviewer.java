@@ -4,12 +4,12 @@ import dev.attune.health.guards.GuardSampler.GroupValues;
 import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.routes.RouteFinding;
 import dev.attune.health.routes.StageTraffic;
-import dev.attune.health.routes.Symptom;
-import dev.attune.health.routes.Traffic;
 import dev.attune.health.routes.TrafficHistory;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageVerdict;
 import dev.attune.health.verdict.Verdict;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Symptom;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.SignalQuery;
 import java.util.ArrayList;
@@ -35,14 +35,17 @@ final class StageReviewer {
     private final long[] endsDuring;
     private final boolean hasRoutes;
     private final boolean isRepair;
+    private final boolean isIdle;
     private final StageTraffic.Group canaries;
     private final StageTraffic.Group baseline;
     private final StageTraffic traffic;
 
     private record Objection(RouteFinding finding, Verdict verdict, Concern concern, String reason) {}
 
-    StageReviewer(StageAnalysis stage, TrafficReader reader, TrafficHistory beforeRollout, boolean isRepair) {
+    StageReviewer(
+            StageAnalysis stage, TrafficReader reader, TrafficHistory beforeRollout, boolean isRepair, boolean isIdle) {
         HttpGuardEvaluator requests = stage.requests();
+        this.isIdle = isIdle;
         this.isRepair = isRepair;
         query = stage.query();
         stepMillis = stage.store().steps().millis();
@@ -54,7 +57,7 @@ final class StageReviewer {
                 reader.read(requests.canaries(), endsBefore), reader.read(requests.canaries(), endsDuring));
         baseline = new StageTraffic.Group(
                 reader.read(requests.baseline(), endsBefore), reader.read(requests.baseline(), endsDuring));
-        List<Traffic> earlier = reader.read(stage.fleet().on(ComparisonSide.OTHER), endsDuring);
+        List<Period> earlier = reader.read(stage.fleet().on(ComparisonSide.OTHER), endsDuring);
         traffic = new StageTraffic(canaries, baseline, earlier, beforeRollout, stepsPerReport);
     }
 
@@ -135,11 +138,12 @@ final class StageReviewer {
                     case THROUGHPUT ->
                         isRepair
                                 ? LOSSES
-                                : List.of(Symptom.REJECTS, Symptom.ABANDONED, Symptom.REDIRECTS, Symptom.VANISHES);
+                                : List.of(Symptom.REJECTS, Symptom.ABANDONED, Symptom.REDIRECTS, Symptom.SILENT);
                 };
         double margin = guard.guard().margin();
         List<Symptom> onCanaries = symptoms.stream()
                 .filter(each -> hasRoutes || each == Symptom.REDIRECTS || each == Symptom.SLOWS)
+                .filter(each -> each != Symptom.SILENT || !isIdle)
                 .toList();
         return Stream.concat(
                         traffic.findOnCanaries(onCanaries, margin).map(this::judgeCanaries).stream(),
@@ -151,7 +155,7 @@ final class StageReviewer {
     /** Requests that seem to vanish may be in reports that the leader has refused. */
     private Objection allowForRefusedReports(Objection objection) {
         RouteFinding finding = objection.finding;
-        return finding.symptom() == Symptom.VANISHES && query.mayLackReports(finding.steps() * stepMillis)
+        return finding.symptom() == Symptom.SILENT && query.mayLackReports(finding.steps() * stepMillis)
                 ? new Objection(finding, Verdict.INCONCLUSIVE, Concern.NONE, StallDetector.REPORTS_REFUSED)
                 : objection;
     }
@@ -161,9 +165,10 @@ final class StageReviewer {
         if (!finding.proven())
             return new Objection(finding, Verdict.INCONCLUSIVE, Concern.NONE, reason + ", but this is not certain yet");
         return switch (finding.symptom()) {
-            case FAILS, REJECTS, ABANDONED, SLOWS -> new Objection(finding, Verdict.REGRESSION, Concern.NONE, reason);
+            case FAILS, REJECTS, ABANDONED, SLOWS, DIES, UNREADY, NEW_ERROR ->
+                new Objection(finding, Verdict.REGRESSION, Concern.NONE, reason);
             case REDIRECTS -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.DOUBTFUL, reason);
-            case VANISHES -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.VANISHING, reason);
+            case SILENT -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.VANISHING, reason);
         };
     }
 
@@ -187,7 +192,7 @@ final class StageReviewer {
                 finding.route(), isDuration, isDuration ? finding.figures().limit() : Double.NaN, points);
     }
 
-    private List<GroupValues> listPoints(RouteFinding finding, long[] ends, List<Traffic> own, List<Traffic> others) {
+    private List<GroupValues> listPoints(RouteFinding finding, long[] ends, List<Period> own, List<Period> others) {
         int width = stepsPerReport * (1 + (ends.length - 1) / stepsPerReport / CHART_POINTS_MAX);
         double unit = finding.symptom() == Symptom.SLOWS ? 1 : 1_000.0 / stepMillis;
         List<GroupValues> points = new ArrayList<>();

@@ -1,8 +1,11 @@
 package dev.attune.health.routes;
 
 import dev.attune.health.routes.RouteFinding.Figures;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Slowdown;
+import dev.attune.health.work.Symptom;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Compares the traffic of a group in one period with a reference.
@@ -32,11 +35,9 @@ final class PeriodComparison {
     /** Two counts that are within this factor may be the same requests. */
     private static final double SIMILAR = 3;
 
-    private static final double TIMED_REQUESTS_MIN = 3;
-
-    private final Traffic own;
-    private final Traffic other;
-    private final Traffic earlier;
+    private final Period own;
+    private final Period other;
+    private final Period earlier;
     private final double scale;
     private final double earlierScale;
     private final boolean hasBaseline;
@@ -47,25 +48,25 @@ final class PeriodComparison {
      * @param earlierScale the same for {@code earlier}; not finite if that is unknown
      */
     private PeriodComparison(
-            Traffic own, Traffic other, Traffic earlier, double scale, double earlierScale, boolean hasBaseline) {
-        boolean byRoute = own.knowsRoutes() && other.knowsRoutes();
-        this.own = byRoute ? own : own.withoutRoutes();
-        this.other = byRoute ? other : other.withoutRoutes();
-        this.earlier = byRoute ? earlier : earlier.withoutRoutes();
+            Period own, Period other, Period earlier, double scale, double earlierScale, boolean hasBaseline) {
+        boolean byRoute = own.knowsOperations() && other.knowsOperations();
+        this.own = byRoute ? own : own.withoutOperations();
+        this.other = byRoute ? other : other.withoutOperations();
+        this.earlier = byRoute ? earlier : earlier.withoutOperations();
         this.scale = scale;
         this.earlierScale = earlierScale;
         this.hasBaseline = hasBaseline;
     }
 
     /** @param weight the usual load of a canary, relative to an instance of the baseline */
-    static PeriodComparison withBaseline(Traffic canaries, Traffic baseline, Traffic canariesBefore, double weight) {
+    static PeriodComparison withBaseline(Period canaries, Period baseline, Period canariesBefore, double weight) {
         double scale = weight * canaries.exposure() / baseline.exposure();
         double earlierScale =
-                scale * baseline.total().succeeded() / canariesBefore.total().succeeded();
+                scale * baseline.total().done() / canariesBefore.total().done();
         return new PeriodComparison(canaries, baseline, canariesBefore, scale, earlierScale, true);
     }
 
-    static PeriodComparison withHistory(Traffic group, TrafficHistory before) {
+    static PeriodComparison withHistory(Period group, TrafficHistory before) {
         return new PeriodComparison(
                 group,
                 before.usual(),
@@ -76,14 +77,18 @@ final class PeriodComparison {
     }
 
     /** Fewer requests show that the load fell, but only more successes show that it rose. */
-    private static double estimateScale(Traffic now, Traffic then) {
+    private static double estimateScale(Period now, Period then) {
         double requests = now.total().all() / then.total().all();
-        double successes = now.total().succeeded() / Math.max(1, then.total().succeeded());
+        double successes = now.total().done() / Math.max(1, then.total().done());
         return Math.min(requests, Math.max(successes, now.exposure() / then.exposure()));
     }
 
     List<String> listRoutes() {
-        return other.listBusiest(ROUTES_MAX);
+        return other.operations().names().stream()
+                .filter(each -> other.get(each).served() > 0)
+                .sorted(Comparator.comparingDouble(each -> -other.get(each).served()))
+                .limit(ROUTES_MAX)
+                .toList();
     }
 
     boolean lacksSuccess(String route) {
@@ -96,9 +101,10 @@ final class PeriodComparison {
                 switch (symptom) {
                     case FAILS -> compareFailures(route, margin.share());
                     case REJECTS, ABANDONED -> findReplaced(symptom, route, margin.share());
-                    case REDIRECTS -> findReplaced(symptom, route, route.equals(Traffic.ALL) ? HALF / 2 : HALF);
-                    case VANISHES -> findVanished(route);
+                    case REDIRECTS -> findReplaced(symptom, route, route.equals(Period.ALL) ? HALF / 2 : HALF);
+                    case SILENT -> findVanished(route);
                     case SLOWS -> compareDurations(route, margin);
+                    case DIES, UNREADY, NEW_ERROR -> Figures.NONE;
                 };
         return found.score() > 0 ? found : Figures.NONE;
     }
@@ -106,9 +112,9 @@ final class PeriodComparison {
     /** Returns whether a route has several 5xx responses, which are most of the canaries', while it has none on the baseline. */
     boolean failsAlone(String route) {
         return hasBaseline
-                && other.get(route).failed() == 0
+                && other.get(route).errors() == 0
                 && countExcess(Symptom.FAILS, route)
-                        > Math.max(1, HALF * own.total().failed());
+                        > Math.max(1, HALF * own.total().errors());
     }
 
     /** Stray errors would spread over the routes. So a few on one route justify a wait, until they are well within the margin. */
@@ -145,11 +151,11 @@ final class PeriodComparison {
     private Figures findReplaced(Symptom symptom, String route, double margin) {
         Figures shares = compareShares(symptom, route, margin);
         if (!(shares.score() > 0)) return findFiltered(symptom, route);
-        if (symptom == Symptom.REDIRECTS && route.equals(Traffic.ALL) && lostMostWork()) return shares;
+        if (symptom == Symptom.REDIRECTS && route.equals(Period.ALL) && lostMostWork()) return shares;
         double excess = countExcess(symptom, route);
         double expected = expectSuccesses(route);
         double lost = expected - shares.actual();
-        boolean unmatched = route.equals(Traffic.ALL) && countUnmatchedExcess(symptom) > HALF * excess;
+        boolean unmatched = route.equals(Period.ALL) && countUnmatchedExcess(symptom) > HALF * excess;
         double error = SUSPICIOUS * StrictMath.sqrt(expected * (1 + scale)) + (unmatched ? 0 : LOAD_ERROR * expected);
         boolean onlyAdded = lost < Math.min(excess - error, HALF * Math.min(excess, expected));
         if (onlyAdded) return Figures.NONE;
@@ -185,19 +191,18 @@ final class PeriodComparison {
     }
 
     /** A route that never succeeds is unmatched too, because some libraries report the plain path. */
-    private double countUnmatched(Symptom symptom, Traffic traffic) {
+    private double countUnmatched(Symptom symptom, Period traffic) {
         double count = 0;
-        for (String route : traffic.routes())
-            if (route.equals(Traffic.UNMATCHED) || other.countServed(route) == 0)
+        for (String route : traffic.operations().names())
+            if (route.equals(Period.UNMATCHED) || other.get(route).served() == 0)
                 count += symptom.count(traffic.get(route));
         return count;
     }
 
     private Figures findVanished(String route) {
-        boolean isAll = route.equals(Traffic.ALL);
+        boolean isAll = route.equals(Period.ALL);
         if (!hasBaseline
-                && other.get(route).succeeded()
-                        < MAIN_ROUTE_SHARE * other.total().all()) return Figures.NONE;
+                && other.get(route).done() < MAIN_ROUTE_SHARE * other.total().all()) return Figures.NONE;
         boolean ignoresLoad = isAll && !hasBaseline;
         double expected = ignoresLoad
                 ? Math.min(other.successRate(), earlier.successRate()) * own.exposure()
@@ -213,26 +218,21 @@ final class PeriodComparison {
     /** Returns the successes of routes that the reference hardly serves. Requests move there, as from a login page after a repair. */
     private double countGained() {
         double gained = 0;
-        for (String route : own.routes()) {
-            double count = own.get(route).succeeded();
+        for (String route : own.operations().names()) {
+            double count = own.get(route).done();
             if (count > SIMILAR * (1 + expectSuccesses(route))) gained += count;
         }
         return gained;
     }
 
-    /** A redirect is the success of a route that usually redirects, as after a form. */
-    private double countSuccesses(Traffic traffic, String route) {
-        Responses usual = other.get(route);
-        boolean redirects = usual.redirected() > usual.succeeded()
-                && !route.equals(Traffic.UNMATCHED)
-                && !route.equals(Traffic.ALL);
-        return redirects ? traffic.countServed(route) : traffic.get(route).succeeded();
+    private double countSuccesses(Period period, String route) {
+        return period.countSuccesses(route, other);
     }
 
     /** A client may call only some instances, so a group needs no more successes than it plausibly had before. */
     private double expectSuccesses(String route) {
         double expected = scale * countSuccesses(other, route);
-        if (!earlier.knowsRoutes() && !route.equals(Traffic.ALL)) return expected;
+        if (!earlier.knowsOperations() && !route.equals(Period.ALL)) return expected;
         double before = countSuccesses(earlier, route);
         double most = earlierScale * (before + 2 * StrictMath.sqrt(before) + 2);
         return most < expected ? most : expected;
@@ -242,32 +242,17 @@ final class PeriodComparison {
         return score(expected / scale, actual, 1 / scale);
     }
 
-    /** Gives the reference the group's mix of routes, and assumes that durations vary by as much as their mean. */
     private Figures compareDurations(String route, RouteMargins.Margin margin) {
-        double count = 0;
-        double actual = 0;
-        double expected = 0;
-        double variance = 0;
-        for (String each : route.equals(Traffic.ALL) ? own.routes() : Set.of(route)) {
-            Responses now = own.get(each);
-            Responses reference = other.get(each);
-            if (reference.timed() < TIMED_REQUESTS_MIN) continue;
-            double usual = reference.meanSeconds();
-            if (!hasBaseline && earlier.get(each).meanSeconds() > usual)
-                usual = earlier.get(each).meanSeconds();
-            count += now.timed();
-            actual += now.seconds();
-            expected += now.timed() * usual;
-            variance += now.timed() * usual * usual * (1 + now.timed() / reference.timed());
-        }
-        double limit = Math.max(margin.factor() * expected, expected + margin.seconds() * count);
-        if (!(actual > limit)) return Figures.NONE;
-        double error = StrictMath.sqrt(variance) / expected;
+        Slowdown found = Slowdown.measure(route, own, other, hasBaseline ? Period.NONE : earlier);
+        double limit = found.limit(margin.factor(), margin.seconds());
+        if (!(found.actual() > limit)) return Figures.NONE;
+        double error = StrictMath.sqrt(found.variance()) / found.expected();
         // A wait needs only a certain slowdown that is measured beyond the margin.
         double score = Math.max(
-                StrictMath.log(actual / limit) / error,
-                Math.min(SUSPICIOUS, StrictMath.log(actual / expected) / error - 1));
-        return new Figures(score, actual / count, expected / count, limit / count);
+                StrictMath.log(found.actual() / limit) / error,
+                Math.min(SUSPICIOUS, StrictMath.log(found.factor()) / error - 1));
+        return new Figures(
+                score, found.actual() / found.count(), found.expected() / found.count(), limit / found.count());
     }
 
     /** Returns by how many standard deviations a count exceeds {@code ratio} times another: the root of the G statistic, or 0. */

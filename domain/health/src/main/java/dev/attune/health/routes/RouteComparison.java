@@ -1,6 +1,8 @@
 package dev.attune.health.routes;
 
 import dev.attune.health.routes.RouteFinding.Figures;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Symptom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,8 +50,8 @@ final class RouteComparison {
                                     steps - (reports * i + 2) / PARTS * stepsPerReport))
                             .toList();
                     List<String> routes = new ArrayList<>(whole.listRoutes());
-                    routes.remove(Traffic.UNMATCHED);
-                    routes.add(Traffic.ALL);
+                    routes.remove(Period.UNMATCHED);
+                    routes.add(Period.ALL);
                     windows.add(new Window(reports * stepsPerReport, whole, thirds, routes));
                 });
     }
@@ -95,7 +97,7 @@ final class RouteComparison {
         return switch (symptom) {
             case FAILS -> FAILING_STEPS_MIN;
             case REJECTS, ABANDONED, REDIRECTS -> PARTS;
-            case VANISHES, SLOWS -> MINUTE_STEPS;
+            case SILENT, SLOWS, DIES, UNREADY, NEW_ERROR -> MINUTE_STEPS;
         };
     }
 }

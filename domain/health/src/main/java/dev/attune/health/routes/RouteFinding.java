@@ -1,6 +1,8 @@
 package dev.attune.health.routes;
 
 import dev.attune.health.verdict.GroupFigures;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Symptom;
 import java.util.List;
 
 /**
@@ -31,7 +33,7 @@ public record RouteFinding(Symptom symptom, String route, Figures figures, boole
 
     /** Returns the finding in words, with its figures. */
     public String describe(long stepMillis) {
-        String subject = route.equals(Traffic.ALL) ? "the requests" : "the requests to " + route;
+        String subject = route.equals(Period.ALL) ? "the requests" : "the requests to " + route;
         long seconds = Math.round(steps * stepMillis / 1_000.0);
         String counts = Math.round(figures.actual) + " succeeded in the last " + seconds + " s instead of about "
                 + Math.round(figures.expected);
@@ -40,7 +42,8 @@ public record RouteFinding(Symptom symptom, String route, Figures figures, boole
             case REJECTS -> subject + " get 4xx responses: " + counts;
             case ABANDONED -> subject + " are abandoned by their clients: " + counts;
             case REDIRECTS -> subject + " are redirected: " + counts;
-            case VANISHES -> subject + " hang or do not arrive: " + counts;
+            case SILENT -> subject + " hang or do not arrive: " + counts;
+            case DIES, UNREADY, NEW_ERROR -> throw new IllegalStateException("no symptom of a route: " + symptom);
             case SLOWS ->
                 subject + " took " + GroupFigures.format(1_000 * figures.actual, " ms") + " on average in the last "
                         + seconds + " s instead of " + GroupFigures.format(1_000 * figures.expected, " ms");
@@ -48,10 +51,10 @@ public record RouteFinding(Symptom symptom, String route, Figures figures, boole
     }
 
     /** Returns what was compared, for some steps: the mean duration, or the successes per instance and step. */
-    public double measure(List<Traffic> period) {
-        Traffic sum = Traffic.sum(period);
+    public double measure(List<Period> period) {
+        Period sum = Period.sum(period);
         return symptom == Symptom.SLOWS
                 ? sum.get(route).meanSeconds()
-                : sum.get(route).succeeded() / sum.exposure();
+                : sum.get(route).done() / sum.exposure();
     }
 }

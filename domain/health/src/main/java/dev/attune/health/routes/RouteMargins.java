@@ -1,5 +1,7 @@
 package dev.attune.health.routes;
 
+import dev.attune.health.work.Period;
+
 /** How much worse than its reference a group may be, on all routes together and on a single one. */
 record RouteMargins(Margin all, Margin single) {
     /** Beyond these, a fleet is far worse than before. A daily peak stays within them. */
@@ -28,6 +30,6 @@ record RouteMargins(Margin all, Margin single) {
     }
 
     Margin of(String route) {
-        return route.equals(Traffic.ALL) ? all : single;
+        return route.equals(Period.ALL) ? all : single;
     }
 }

@@ -1,5 +1,8 @@
 package dev.attune.health.routes;
 
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Slowdown;
+import dev.attune.health.work.Symptom;
 import dev.attune.signals.statistic.Moments;
 import java.util.List;
 import java.util.Optional;
@@ -23,29 +26,35 @@ public final class StageTraffic {
     private final RouteComparison restWithPast;
 
     /** The steps of a group before and during the stage, oldest first. All groups have the same steps. */
-    public record Group(List<Traffic> before, List<Traffic> during) {}
+    public record Group(List<Period> before, List<Period> during) {}
 
     /** @param earlierCanaries the steps, during this stage, of the instances that got the release in an earlier one */
     public StageTraffic(
             Group canaries,
             Group baseline,
-            List<Traffic> earlierCanaries,
+            List<Period> earlierCanaries,
             TrafficHistory beforeRollout,
             int stepsPerReport) {
         int steps = canaries.during.size();
         hasBaseline = isPresent(baseline.during);
         beganInIncident = beforeRollout.endsInIncident();
-        slowness = Math.max(1, estimateRatio(canaries, baseline, Traffic::measureSlowness, UNKNOWN_SLOWNESS));
+        slowness = Math.max(
+                1,
+                estimateRatio(
+                        canaries,
+                        baseline,
+                        (own, other) -> Slowdown.measure(Period.ALL, own, other).factor(),
+                        UNKNOWN_SLOWNESS));
         double weight = estimateRatio(canaries, baseline, (own, other) -> own.successRate() / other.successRate(), 1);
         TrafficHistory history = TrafficHistory.of(canaries.before, stepsPerReport);
         canariesWithReference = new RouteComparison(steps, steps, stepsPerReport, (from, to) -> {
-            Traffic own = Traffic.sum(canaries.during.subList(from, to));
+            Period own = Period.sum(canaries.during.subList(from, to));
             return hasBaseline
                     ? PeriodComparison.withBaseline(
-                            own, Traffic.sum(baseline.during.subList(from, to)), history.usual(), weight)
+                            own, Period.sum(baseline.during.subList(from, to)), history.usual(), weight)
                     : PeriodComparison.withHistory(own, history);
         });
-        List<Traffic> rest = merge(baseline.during, earlierCanaries);
+        List<Period> rest = merge(baseline.during, earlierCanaries);
         canariesWithPast = compareWithPast(canaries.during, beforeRollout, stepsPerReport);
         fleetWithPast = compareWithPast(merge(canaries.during, rest), beforeRollout, stepsPerReport);
         restWithPast = hasBaseline ? compareWithPast(rest, beforeRollout, stepsPerReport) : fleetWithPast;
@@ -59,7 +68,7 @@ public final class StageTraffic {
                 .filter(each -> hasBaseline || each != Symptom.SLOWS)
                 .flatMap(each -> canariesWithReference.find(each, margins).stream())
                 // CountComparison judges the total of 5xx responses.
-                .filter(each -> each.symptom() != Symptom.FAILS || !each.route().equals(Traffic.ALL))
+                .filter(each -> each.symptom() != Symptom.FAILS || !each.route().equals(Period.ALL))
                 .min(RouteComparison.CLEAREST_FIRST);
     }
 
@@ -81,38 +90,38 @@ public final class StageTraffic {
 
     /** An incident that goes on without the release must not hold up its repair. That of one route may be too young to show in the history. */
     private boolean mayBeRepaired(RouteFinding finding) {
-        return beganInIncident || !finding.route().equals(Traffic.ALL);
+        return beganInIncident || !finding.route().equals(Period.ALL);
     }
 
-    private static RouteComparison compareWithPast(List<Traffic> steps, TrafficHistory before, int stepsPerReport) {
+    private static RouteComparison compareWithPast(List<Period> steps, TrafficHistory before, int stepsPerReport) {
         return new RouteComparison(
                 steps.size(),
                 FLEET_STEPS_MAX,
                 stepsPerReport,
-                (from, to) -> PeriodComparison.withHistory(Traffic.sum(steps.subList(from, to)), before));
+                (from, to) -> PeriodComparison.withHistory(Period.sum(steps.subList(from, to)), before));
     }
 
     /** Returns the median over the minutes before the stage, which an incident of one group hardly moves. */
     private static double estimateRatio(
-            Group canaries, Group baseline, ToDoubleBiFunction<Traffic, Traffic> ratio, double unknown) {
+            Group canaries, Group baseline, ToDoubleBiFunction<Period, Period> ratio, double unknown) {
         double[] minutes = IntStream.iterate(
                         canaries.before.size(), end -> end > 0, end -> end - RouteComparison.MINUTE_STEPS)
                 .mapToDouble(end -> ratio.applyAsDouble(
-                        Traffic.sumNewest(canaries.before.subList(0, end), RouteComparison.MINUTE_STEPS),
-                        Traffic.sumNewest(baseline.before.subList(0, end), RouteComparison.MINUTE_STEPS)))
+                        Period.sumNewest(canaries.before.subList(0, end), RouteComparison.MINUTE_STEPS),
+                        Period.sumNewest(baseline.before.subList(0, end), RouteComparison.MINUTE_STEPS)))
                 .filter(each -> Double.isFinite(each) && each > 0)
                 .toArray();
         return minutes.length == 0 ? unknown : Moments.median(minutes);
     }
 
-    private static boolean isPresent(List<Traffic> steps) {
+    private static boolean isPresent(List<Period> steps) {
         return steps.stream().anyMatch(each -> each.exposure() > 0);
     }
 
-    private static List<Traffic> merge(List<Traffic> first, List<Traffic> second) {
+    private static List<Period> merge(List<Period> first, List<Period> second) {
         if (!isPresent(second)) return first;
         return IntStream.range(0, first.size())
-                .mapToObj(i -> Traffic.sum(List.of(first.get(i), second.get(i))))
+                .mapToObj(i -> Period.sum(List.of(first.get(i), second.get(i))))
                 .toList();
     }
 }

@@ -1,5 +1,8 @@
 package dev.attune.health.routes;
 
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Slowdown;
+import dev.attune.health.work.Work;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,8 +12,8 @@ import java.util.List;
  * @param usual its recent minutes, without the incidents that had ended
  * @param latest its last moments, which show an incident that was still going on
  */
-public record TrafficHistory(Traffic usual, Traffic latest) {
-    public static final TrafficHistory UNKNOWN = new TrafficHistory(Traffic.NONE, Traffic.NONE);
+public record TrafficHistory(Period usual, Period latest) {
+    public static final TrafficHistory UNKNOWN = new TrafficHistory(Period.NONE, Period.NONE);
 
     private static final int BLOCK_REPORTS = 3;
     private static final double INCIDENT_SLOWNESS = 2;
@@ -18,15 +21,15 @@ public record TrafficHistory(Traffic usual, Traffic latest) {
     private static final double INCIDENT_SHARE = 0.1;
 
     /** Summarizes some steps, oldest first. */
-    public static TrafficHistory of(List<Traffic> steps, int stepsPerReport) {
+    public static TrafficHistory of(List<Period> steps, int stepsPerReport) {
         int block = Math.max(BLOCK_REPORTS, stepsPerReport);
-        Traffic latest = Traffic.sumNewest(steps, block);
-        List<Traffic> calm = new ArrayList<>();
+        Period latest = Period.sumNewest(steps, block);
+        List<Period> calm = new ArrayList<>();
         for (int end = steps.size(); end > 0; end -= block) {
-            Traffic each = Traffic.sumNewest(steps.subList(0, end), block);
+            Period each = Period.sumNewest(steps.subList(0, end), block);
             if (!isIncident(each, latest)) calm.add(each);
         }
-        return new TrafficHistory(Traffic.sum(calm), latest);
+        return new TrafficHistory(Period.sum(calm), latest);
     }
 
     public boolean isKnown() {
@@ -37,12 +40,12 @@ public record TrafficHistory(Traffic usual, Traffic latest) {
         return isIncident(latest, usual);
     }
 
-    private static boolean isIncident(Traffic period, Traffic normal) {
-        Responses own = period.total();
-        Responses other = normal.total();
+    private static boolean isIncident(Period period, Period normal) {
+        Work own = period.total();
+        Work other = normal.total();
         double least = INCIDENT_SUCCESSES * normal.successRate() * period.exposure();
-        return period.measureSlowness(normal) > INCIDENT_SLOWNESS
-                || own.succeeded() < least - 2 * StrictMath.sqrt(least)
-                || own.succeeded() + 2 < (other.succeeded() / other.all() - INCIDENT_SHARE) * own.all();
+        return Slowdown.measure(Period.ALL, period, normal).factor() > INCIDENT_SLOWNESS
+                || own.done() < least - 2 * StrictMath.sqrt(least)
+                || own.done() + 2 < (other.done() / other.all() - INCIDENT_SHARE) * own.all();
     }
 }

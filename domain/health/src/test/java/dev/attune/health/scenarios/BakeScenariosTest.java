@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.Harm;
-import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -33,7 +34,7 @@ final class BakeScenariosTest {
     private record Outcome(@Nullable Harm harm, BakeVerdict verdict, int seconds) {}
 
     private static Arguments harmful(
-            String name, Harm.Kind kind, boolean sure, int secondsMax, Consumer<ShopSecond> effect) {
+            String name, Symptom kind, boolean sure, int secondsMax, Consumer<ShopSecond> effect) {
         return Arguments.of(
                 Named.of(name, new RouteScenario(name, 1, x -> x.when(x.hasRelease, () -> effect.accept(x)))),
                 kind,
@@ -43,13 +44,13 @@ final class BakeScenariosTest {
 
     static Stream<Arguments> harmful() {
         return Stream.of(
-                harmful("all fail", Harm.Kind.FAILS, true, 80, x -> x.answer(ALL, 500, 1)),
-                harmful("a fifth fails", Harm.Kind.FAILS, false, 180, x -> x.answer(ALL, 503, 0.2)),
-                harmful("a filter refuses everything", Harm.Kind.REJECTS, true, 80, x -> x.filter(ALL, 403, 1)),
-                harmful("a limiter refuses two thirds", Harm.Kind.REJECTS, false, 180, x -> x.filter(ALL, 429, 0.67)),
-                harmful("everything is redirected", Harm.Kind.REDIRECTS, true, 80, x -> x.answer(ALL, 302, 1)),
-                harmful("a small route fails", Harm.Kind.FAILS, false, 180, x -> x.answer(PAY, 500, 1)),
-                harmful("a route is redirected", Harm.Kind.REDIRECTS, false, 140, x -> x.answer(ITEM, 302, 1)),
+                harmful("all fail", Symptom.FAILS, true, 80, x -> x.answer(ALL, 500, 1)),
+                harmful("a fifth fails", Symptom.FAILS, false, 180, x -> x.answer(ALL, 503, 0.2)),
+                harmful("a filter refuses everything", Symptom.REJECTS, true, 80, x -> x.filter(ALL, 403, 1)),
+                harmful("a limiter refuses two thirds", Symptom.REJECTS, false, 180, x -> x.filter(ALL, 429, 0.67)),
+                harmful("everything is redirected", Symptom.REDIRECTS, true, 80, x -> x.answer(ALL, 302, 1)),
+                harmful("a small route fails", Symptom.FAILS, false, 180, x -> x.answer(PAY, 500, 1)),
+                harmful("a route is redirected", Symptom.REDIRECTS, false, 140, x -> x.answer(ITEM, 302, 1)),
                 Arguments.of(
                         Named.of(
                                 "a route fails soon after an unrelated outage",
@@ -57,7 +58,7 @@ final class BakeScenariosTest {
                                     x.when(x.time > -300 && x.time < -70, () -> x.answer(ALL, 500, 1));
                                     x.when(x.hasRelease, () -> x.answer(PAY, 500, 1));
                                 })),
-                        Harm.Kind.FAILS,
+                        Symptom.FAILS,
                         false,
                         180),
                 Arguments.of(
@@ -68,24 +69,24 @@ final class BakeScenariosTest {
                                     x.when(x.time >= -220 && x.time < -215, () -> x.slow(ALL, 300));
                                     x.when(x.hasRelease, () -> x.slow(ALL, 5));
                                 })),
-                        Harm.Kind.SLOWS,
+                        Symptom.SLOWS,
                         false,
                         140),
-                harmful("a route answers 404", Harm.Kind.REJECTS, false, 140, x -> x.answer(ITEM, 404, 1)),
-                harmful("five times as slow", Harm.Kind.SLOWS, false, 140, x -> x.slow(ALL, 5)),
+                harmful("a route answers 404", Symptom.REJECTS, false, 140, x -> x.answer(ITEM, 404, 1)),
+                harmful("five times as slow", Symptom.SLOWS, false, 140, x -> x.slow(ALL, 5)),
                 harmful(
                         "clients give up",
-                        Harm.Kind.SLOWS,
+                        Symptom.ABANDONED,
                         false,
                         140,
                         x -> x.abandon(ALL, ShopSecond.ABANDONED, 0.5, 4)),
-                harmful("all but the probes hang", Harm.Kind.SILENT, false, 140, x -> {
+                harmful("all but the probes hang", Symptom.SILENT, false, 140, x -> {
                     x.hang(ALL);
                     x.add("GET /actuator/health", 200, 2, 0.002);
                 }),
                 harmful(
                         "all fail after two minutes",
-                        Harm.Kind.FAILS,
+                        Symptom.FAILS,
                         true,
                         200,
                         x -> x.when(x.time > 120, () -> x.answer(ALL, 500, 1))));
@@ -135,12 +136,12 @@ final class BakeScenariosTest {
 
     @ParameterizedTest
     @MethodSource
-    void harmful(RouteScenario scenario, Harm.Kind kind, boolean sure, int secondsMax) {
-        List<Outcome> outcomes = run(scenario, kind == Harm.Kind.SILENT ? HOUR : 600);
+    void harmful(RouteScenario scenario, Symptom kind, boolean sure, int secondsMax) {
+        List<Outcome> outcomes = run(scenario, kind == Symptom.SILENT ? HOUR : 600);
 
         assertThat(outcomes).allSatisfy(each -> {
             assertThat(each.verdict.result()).isEqualTo(BakeVerdict.Result.WORSE);
-            assertThat(each.harm).extracting(Harm::kind, Harm::sure).containsExactly(kind, sure);
+            assertThat(each.harm).extracting(Harm::symptom, Harm::sure).containsExactly(kind, sure);
             assertThat(each.seconds).isLessThanOrEqualTo(secondsMax);
         });
     }
@@ -220,7 +221,7 @@ final class BakeScenariosTest {
         bake.takeEffect(log, 1, log.step(), Bake.DEFAULT_STEPS, false);
         bake.takeVerdicts();
         while (true) {
-            shop.advance(log);
+            shop.advance();
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict != null)

@@ -3,7 +3,7 @@ package dev.attune.health.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.bake.Bake;
-import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.work.TrafficLog;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -30,7 +30,7 @@ final class BakeSuspectsTest {
 
     private void runUntil(int seconds) {
         while (shop.seconds() < seconds) {
-            shop.advance(log);
+            shop.advance();
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
         }
     }
@@ -46,7 +46,7 @@ final class BakeSuspectsTest {
     @Test
     void earlierWriteOnACanary_isNoSuspectForHarmToAllInstances() {
         start(x -> x.when(x.time > 30, () -> x.answer("", 401, 1)));
-        bake.begin(ON_CANARY, log.step(), true);
+        bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(30);
         release();
         runUntil(120);
@@ -59,7 +59,7 @@ final class BakeSuspectsTest {
     void laterWriteOnACanary_isNoSuspectForHarmToAllInstances(double share) {
         start(x -> x.when(x.time > 0, () -> x.answer("", 500, share)));
         release();
-        bake.begin(ON_CANARY, log.step(), true);
+        bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(140);
 
         assertThat(listSuspects()).containsExactly(RELEASED);
@@ -69,7 +69,7 @@ final class BakeSuspectsTest {
     void writeOnACanary_isASuspectForHarmToOneInstance() {
         start(x -> x.when(x.time > 0 && x.instance == 0, () -> x.answer("", 500, 1)));
         release();
-        bake.begin(ON_CANARY, log.step(), true);
+        bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(140);
 
         assertThat(listSuspects()).containsExactly(RELEASED, ON_CANARY);
@@ -80,7 +80,7 @@ final class BakeSuspectsTest {
         start(x -> x.when(x.time > 200, () -> x.answer("", 500, 1)));
         release();
         runUntil(200);
-        bake.begin(ON_CANARY, log.step(), true);
+        bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(280);
 
         assertThat(listSuspects()).containsExactly(ON_CANARY);
@@ -90,7 +90,7 @@ final class BakeSuspectsTest {
     void rollbackOfACanary_doesNotHideTheHarmOfTheWriteBeforeIt() {
         start(x -> x.when(x.time > 0, () -> x.answer("", 500, 1)));
         release();
-        bake.begin(ON_CANARY, log.step(), true);
+        bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(40);
         bake.rollBack(ON_CANARY, log.step(), Bake.DEFAULT_STEPS);
         runUntil(120);
@@ -102,7 +102,7 @@ final class BakeSuspectsTest {
     @Test
     void tuningStepDuringAStage_isTheSuspectForHarmToAllInstances() {
         start(x -> x.when(x.time > 10, () -> x.answer("", 500, 0.6)));
-        bake.begin(ON_CANARY, log.step(), true);
+        bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(10);
         bake.noteTuningStep(TUNING_STEP, log.step());
         runUntil(150);

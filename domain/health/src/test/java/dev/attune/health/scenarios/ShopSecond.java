@@ -12,6 +12,9 @@ final class ShopSecond {
     /** The same in Spring Boot 2, which reports it as 200 with an exception. */
     static final int ABANDONED_IN_BOOT_2 = 1;
 
+    /** Stands for a response with the status 200 that an exception broke. */
+    static final int BROKEN_STREAM = 2;
+
     private static final double REFUSAL_SECONDS = 0.003;
 
     /** @param load a share of the instance's usual requests */
@@ -27,6 +30,13 @@ final class ShopSecond {
     final List<Flow> flows;
     /** The templates of its error lines, besides those of 5xx responses. */
     final List<String> errors = new ArrayList<>();
+
+    /** The share of the usual requests that begin, and never end. */
+    double hanging;
+
+    boolean isReady = true;
+    /** Whether a gateway forwards the requests, whose metrics of HTTP name no route. */
+    boolean isGateway;
 
     private final double severity;
 
@@ -60,6 +70,7 @@ final class ShopSecond {
     }
 
     void hang(String route) {
+        for (Flow each : flows) if (succeeds(each, route)) hanging += each.load;
         flows.removeIf(each -> succeeds(each, route));
     }
 

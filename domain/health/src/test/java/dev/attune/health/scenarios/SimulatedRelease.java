@@ -1,5 +1,6 @@
 package dev.attune.health.scenarios;
 
+import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.GuardMetrics;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageAnalysis;
@@ -203,7 +204,7 @@ final class SimulatedRelease {
                     store, new ConnectedInstances(sides), change, new Disturbances(rollouts), toMillis(now));
             if (now == STEP) before = analysis.readFleetHistory();
             StageVerdict verdict = BY_ROUTE
-                    ? analysis.review(StageEvaluator.DEFAULT, GUARDS, stage, Map.of(), before)
+                    ? analysis.review(StageEvaluator.DEFAULT, GUARDS, stage, Map.of(), before, CanaryCondition.UNKNOWN)
                             .stage()
                     : analysis.evaluate(StageEvaluator.DEFAULT, GUARDS, stage, Map.of());
             if (verdict.verdict() != Verdict.INCONCLUSIVE || now == DEADLINE)

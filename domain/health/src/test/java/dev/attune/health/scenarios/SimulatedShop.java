@@ -1,20 +1,24 @@
 package dev.attune.health.scenarios;
 
-import dev.attune.health.bake.CanaryRule;
-import dev.attune.health.bake.TrafficLog;
 import dev.attune.health.canary.CanaryJudge;
+import dev.attune.health.canary.CanaryRule;
+import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.GuardMetrics;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings;
 import dev.attune.health.guards.StageReview;
-import dev.attune.health.guards.TrafficRecorder;
 import dev.attune.health.routes.TrafficHistory;
 import dev.attune.health.scenarios.ShopSecond.Flow;
 import dev.attune.health.verdict.NewErrors;
 import dev.attune.health.verdict.StageEvaluator;
 import dev.attune.health.verdict.StageEvidence;
 import dev.attune.health.verdict.Verdict;
+import dev.attune.health.work.Conventions;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.TrafficRecorder;
+import dev.attune.model.signal.Measurement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Disturbances;
@@ -37,6 +41,7 @@ import java.util.TreeSet;
 final class SimulatedShop {
     private static final long RELEASE_MILLIS = 1_700_000_400_000L;
     private static final int STEP = 10;
+    private static final int WORKERS = 200;
     private static final int HISTORY = 600;
 
     private final SignalStore store = new SignalStore("shop", SignalLimits.DEFAULT);
@@ -51,6 +56,13 @@ final class SimulatedShop {
     private List<GuardSpec> guards = List.copyOf(GuardSpec.Http.defaults());
     private String deployment = "";
     private int now = -HISTORY;
+    private TrafficLog log;
+    private TrafficRecorder recorder;
+    private Reference reference;
+    // Separate, so that gauges change no request.
+    private final SplittableRandom gaugeRandom = new SplittableRandom(1);
+    private final double[] stuck;
+    private Gauges gauges = Gauges.NONE;
     private boolean hasCanary = true;
     private final Set<String> knownErrors = new TreeSet<>();
     private NewErrors newErrors = new NewErrors(List.of());
@@ -58,12 +70,20 @@ final class SimulatedShop {
     /** @param rate the requests per second and instance */
     record Size(int instances, double rate, int rareRoutes) {}
 
-    private record Source(int instance, String route, int status) {}
+    /** What the instances report about themselves. */
+    enum Gauges {
+        NONE,
+        OF_OPEN_TELEMETRY,
+        OF_THE_STARTER
+    }
+
+    private record Source(int instance, String route, int status, boolean isGateway) {}
 
     SimulatedShop(RouteScenario scenario, Size size, SplittableRandom random) {
         this.scenario = scenario;
         this.size = size;
         this.random = random;
+        stuck = new double[size.instances];
         severity = random.nextDouble();
         phases = random.ints(size.instances, 0, STEP).toArray();
         for (int i = 0; i < size.instances; i++)
@@ -74,7 +94,19 @@ final class SimulatedShop {
         for (int i = 1; i <= size.rareRoutes; i++)
             usual.add(new Flow("GET /page" + i, 200, 0.05 / i, random.nextDouble(0.005, 0.3)));
         store.want(GuardMetrics.listHttpSelectors(), List.of());
-        store.nameRequests(null, GuardMetrics.listRequestShapes(null));
+        store.nameRequests(null, Conventions.listShapes(null));
+        startLog();
+    }
+
+    private void startLog() {
+        log = new TrafficLog(Steps.DEFAULT, step());
+        recorder = new TrafficRecorder(log);
+        store.passRequestsTo(recorder);
+    }
+
+    SimulatedShop with(Gauges reported) {
+        gauges = reported;
+        return this;
     }
 
     SimulatedShop withGuards(List<GuardSpec> others) {
@@ -93,15 +125,9 @@ final class SimulatedShop {
     TrafficLog writeWithoutCanary(int historySeconds) {
         hasCanary = false;
         now = -historySeconds;
-        TrafficLog log = new TrafficLog(step());
-        store.passRequestsTo(new TrafficRecorder(log));
-        while (now < 0) advance(log);
+        startLog();
+        while (now < 0) advance();
         return log;
-    }
-
-    void advance(TrafficLog log) {
-        advance();
-        log.advanceTo(step());
     }
 
     private long step() {
@@ -121,7 +147,7 @@ final class SimulatedShop {
             StageEvidence stage =
                     new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
             StageReview review = byRoute
-                    ? analyze().review(StageEvaluator.DEFAULT, guards, stage, Map.of(), before)
+                    ? analyze().review(StageEvaluator.DEFAULT, guards, stage, Map.of(), before, readCondition())
                     : StageReview.of(analyze().evaluate(StageEvaluator.DEFAULT, guards, stage, Map.of()));
             if (review.stage().verdict() != Verdict.INCONCLUSIVE
                     || review.concern() == StageReview.Concern.DOUBTFUL
@@ -136,14 +162,13 @@ final class SimulatedShop {
 
     /** @param delaySeconds how late the leader notices the stage */
     CanaryJudge.Decision runProtected(int delaySeconds) {
-        TrafficLog log = new TrafficLog(step());
-        store.passRequestsTo(new TrafficRecorder(log));
-        while (now < 0) advance(log);
+        while (now < 0) advance();
         TrafficHistory before = analyze().readFleetHistory();
         guards = CanaryJudge.GUARDS;
         newErrors = new NewErrors(List.copyOf(knownErrors));
         long changedStep = step();
-        while (now < delaySeconds) advance(log);
+        reference = log.readReference(changedStep);
+        while (now < delaySeconds) advance();
         CanaryJudge judge = new CanaryJudge(log, changedStep);
         var evaluator = new StageEvaluator(
                 StageEvaluator.DEFAULT.alpha(),
@@ -153,11 +178,11 @@ final class SimulatedShop {
             StageEvidence stage = new StageEvidence(
                     List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors.evidence(), now * 1_000L, deployment);
             CanaryJudge.Decision decision = judge.decide(
-                    analyze().review(evaluator, guards, stage, Map.of(), before),
+                    analyze().review(evaluator, guards, stage, Map.of(), before, readCondition()),
                     log,
                     new CanaryJudge.Stage(Set.of("i0"), changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS));
             if (decision.result() != CanaryJudge.Result.WAITING) return decision;
-            advance(log);
+            advance();
         }
     }
 
@@ -175,9 +200,15 @@ final class SimulatedShop {
                 RELEASE_MILLIS + now * 1_000L);
     }
 
-    private void advance() {
+    private CanaryCondition readCondition() {
+        return CanaryCondition.read(log, reference, Set.of("i0"), reference.step());
+    }
+
+    void advance() {
+        if (now == 0) reference = log.readReference(step());
         for (int i = 0; i < size.instances; i++) report(i, now + phases[i]);
         now += STEP;
+        log.advanceTo(step());
     }
 
     private void report(int instance, int at) {
@@ -185,18 +216,21 @@ final class SimulatedShop {
         series.keySet().stream()
                 .filter(each -> each.instance == instance)
                 .forEach(each -> totals.put(each, new double[2]));
+        boolean isReady = true;
         for (int time = at - STEP; time < at; time++) {
             ShopSecond second =
                     new ShopSecond(instance, time, time >= 0 && (instance == 0 || !hasCanary), severity, usual);
             scenario.effect().accept(second);
             for (String each : second.errors) logError(each, instance, time);
+            isReady = second.isReady;
+            stuck[instance] = second.hanging == 0 ? 0 : Math.min(WORKERS, stuck[instance] + second.hanging * size.rate);
             for (Flow flow : second.flows) {
                 // Arrivals are a Poisson process, and half of a duration is exponentially distributed.
                 for (double due = random.nextExponential();
                         due < flow.load() * size.rate;
                         due += random.nextExponential()) {
                     double[] total = totals.computeIfAbsent(
-                            new Source(instance, flow.route(), flow.status()), none -> new double[2]);
+                            new Source(instance, flow.route(), flow.status(), second.isGateway), none -> new double[2]);
                     total[0]++;
                     if (flow.status() >= 500) logError("exception in " + flow.route(), instance, time);
                     total[1] += flow.seconds() * (1 + random.nextExponential()) / 2;
@@ -205,12 +239,33 @@ final class SimulatedShop {
         }
         long millis = RELEASE_MILLIS + at * 1_000L;
         double noise = StrictMath.exp(0.05 * random.nextGaussian());
+        Map<SeriesId, Double> increases = new LinkedHashMap<>();
         totals.forEach((source, total) -> {
-            List<SeriesId> ids =
-                    series.computeIfAbsent(source, none -> List.of(name(source, "count"), name(source, "sum")));
-            store.offer("shop", new Sample.Increase(ids.get(0), millis, total[0]), millis);
-            store.offer("shop", new Sample.Increase(ids.get(1), millis, total[1] * noise), millis);
+            List<SeriesId> ids = series.computeIfAbsent(source, SimulatedShop::listSeries);
+            for (int i = 0; i < ids.size(); i++)
+                increases.merge(ids.get(i), i % 2 == 0 ? total[0] : total[1] * noise, Double::sum);
         });
+        increases.forEach((id, increase) -> store.offer("shop", new Sample.Increase(id, millis, increase), millis));
+        reportGauges(
+                instance, totals.values().stream().mapToDouble(each -> each[1]).sum() / STEP, isReady);
+    }
+
+    /** @param busy the mean number of requests in progress that end */
+    private void reportGauges(int instance, double busy, boolean isReady) {
+        if (gauges == Gauges.NONE) return;
+        double inProgress = Math.floor(stuck[instance]);
+        for (double due = gaugeRandom.nextExponential(); due < busy; due += gaugeRandom.nextExponential()) inProgress++;
+        recorder.readGauges(
+                "i" + instance,
+                gauges == Gauges.OF_OPEN_TELEMETRY
+                        ? List.of(measure("http_server_active_requests", inProgress))
+                        : List.of(
+                                measure("attune_requests_in_progress", inProgress),
+                                measure("attune_instance_ready", isReady ? 1 : 0)));
+    }
+
+    private static Measurement measure(String gauge, double value) {
+        return Measurement.now(gauge, Map.of(), Measurement.Gauge.of(value));
     }
 
     private void logError(String template, int instance, int time) {
@@ -219,19 +274,40 @@ final class SimulatedShop {
         newErrors.add(template, id, sides.get(id), RELEASE_MILLIS + time * 1_000L);
     }
 
-    private static SeriesId name(Source source, String suffix) {
+    /** Returns the counts and sums of a source, alternately. */
+    private static List<SeriesId> listSeries(Source source) {
         String[] route = source.route.split(" ", 2);
         String status =
                 switch (source.status) {
                     case ShopSecond.ABANDONED -> "UNKNOWN";
-                    case ShopSecond.ABANDONED_IN_BOOT_2 -> "200";
+                    case ShopSecond.ABANDONED_IN_BOOT_2, ShopSecond.BROKEN_STREAM -> "200";
                     default -> String.valueOf(source.status);
                 };
         String exception =
-                source.status == ShopSecond.ABANDONED_IN_BOOT_2 ? "CancelledServerWebExchangeException" : "none";
-        return SeriesId.of(
-                "http_server_requests_seconds_" + suffix,
-                "i" + source.instance,
-                Map.of("method", route[0], "uri", route[1], "status", status, "exception", exception));
+                switch (source.status) {
+                    case ShopSecond.ABANDONED_IN_BOOT_2 -> "CancelledServerWebExchangeException";
+                    case ShopSecond.BROKEN_STREAM -> "IllegalStateException";
+                    default -> "none";
+                };
+        String id = "i" + source.instance;
+        Map<String, String> labels = Map.of(
+                "method",
+                route[0],
+                "uri",
+                source.isGateway ? "UNKNOWN" : route[1],
+                "status",
+                status,
+                "exception",
+                exception);
+        List<SeriesId> ids = new ArrayList<>();
+        for (String suffix : List.of("count", "sum"))
+            ids.add(SeriesId.of("http_server_requests_seconds_" + suffix, id, labels));
+        if (!source.isGateway || !route[1].matches("/[a-z].*") || source.status == ShopSecond.ABANDONED) return ids;
+        for (String suffix : List.of("count", "sum"))
+            ids.add(SeriesId.of(
+                    "spring_cloud_gateway_requests_seconds_" + suffix,
+                    id,
+                    Map.of("routeId", source.route, "httpStatusCode", status)));
+        return ids;
     }
 }

@@ -5,7 +5,7 @@ public interface RequestListener {
     /** Ignores all requests. */
     RequestListener NONE = new RequestListener() {
         @Override
-        public void count(RequestMetric metric, SeriesId series, double requests, double seconds) {}
+        public void count(RequestMetric metric, SeriesId series, double requests, double duration) {}
 
         @Override
         public void noteLoss() {}
@@ -14,9 +14,9 @@ public interface RequestListener {
     /**
      * Receives what a series has gained since its last sample. The requests and their duration may arrive in separate calls.
      *
-     * @param seconds can be negative, if it corrects the estimate of a histogram
+     * @param duration in the metric's unit. It can be negative, if it corrects the estimate of a histogram
      */
-    void count(RequestMetric metric, SeriesId series, double requests, double seconds);
+    void count(RequestMetric metric, SeriesId series, double requests, double duration);
 
     /** Called if a limit has cost a sample. */
     void noteLoss();

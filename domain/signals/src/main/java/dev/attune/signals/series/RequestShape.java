@@ -1,14 +1,19 @@
 package dev.attune.signals.series;
 
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Says how the series of a request metric add up to an instance's totals. A total has the status, and sets apart what the guards leave out.
  *
- * @param counted leaves out probes and the like
+ * @param counted leaves out probes
+ * @param retained returns the further labels of a series that its total needs, because they decide the outcome
  */
-public record RequestShape(RequestMetric metric, Selector counted) {
+public record RequestShape(
+        RequestMetric metric, Selector counted, Function<Map<String, String>, List<String>> retained) {
     /** Spring's class of the status. */
     private static final String OUTCOME = "outcome";
 
@@ -17,12 +22,9 @@ public record RequestShape(RequestMetric metric, Selector counted) {
     /** Returns the labels of the total that a series belongs to. */
     SortedMap<String, String> reduce(SortedMap<String, String> labels) {
         SortedMap<String, String> total = new TreeMap<>(labels);
-        total.keySet().removeIf(each -> !isOfTotal(each));
-        for (Selector.Matcher each : counted.matchers()) {
-            String value = labels.getOrDefault(each.label(), "");
-            if (!isOfTotal(each.label()) && !each.accepts(value))
-                total.put(each.label(), each.label().equals(metric.routeLabel()) ? PROBE_ROUTE : value);
-        }
+        List<String> further = retained.apply(labels);
+        total.keySet().removeIf(each -> !isOfTotal(each) && !further.contains(each));
+        if (!counted.acceptsLabels(labels)) total.put(metric.routeLabel(), PROBE_ROUTE);
         return total;
     }
 

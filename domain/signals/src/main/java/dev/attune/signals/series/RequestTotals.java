@@ -82,11 +82,16 @@ final class RequestTotals {
         if (sample instanceof Sample.Gauge
                 || shapes.containsKey(id.metric()) != (sample instanceof Sample.Distribution)) return null;
         List<RequestShape> all = listShapes(id.metric());
-        for (RequestShape shape : all)
-            if (id.labels().containsKey(shape.metric().statusLabel())) return shape;
-        for (RequestShape shape : all)
-            if (id.labels().containsKey(shape.metric().routeLabel())) return shape;
-        return all.isEmpty() ? null : all.get(0);
+        RequestShape best = null;
+        int bestFit = -1;
+        for (RequestShape shape : all) {
+            int fit = (id.labels().containsKey(shape.metric().statusLabel()) ? 2 : 0)
+                    + (id.labels().containsKey(shape.metric().routeLabel()) ? 1 : 0);
+            if (fit <= bestFit) continue;
+            best = shape;
+            bestFit = fit;
+        }
+        return best;
     }
 
     SampleOutcome accept(Sample sample, RequestShape shape, long nowMillis) {

@@ -12,8 +12,9 @@ import java.util.Map;
  *
  * @param metric the metric name
  * @param matchers the label matchers, all of which must match
+ * @param test a further condition, which has no syntax
  */
-public record Selector(String metric, List<Matcher> matchers) {
+public record Selector(String metric, List<Matcher> matchers, LabelTest test) {
     /** The maximum length of a selector's text. */
     public static final int LENGTH_MAX = 512;
 
@@ -24,6 +25,17 @@ public record Selector(String metric, List<Matcher> matchers) {
     private static final int MATCHERS_MAX = 16;
     private static final int COMPARISON_COST = 10;
     private static final LabelPattern NO_PATTERN = new LabelPattern("");
+    private static final LabelTest ANY = labels -> true;
+
+    /** A condition on several labels. Results are cached by selector, so equal tests should be equal objects. */
+    @FunctionalInterface
+    public interface LabelTest {
+        boolean accepts(Map<String, String> labels);
+    }
+
+    public Selector(String metric, List<Matcher> matchers) {
+        this(metric, matchers, ANY);
+    }
 
     public Selector {
         matchers = List.copyOf(matchers);
@@ -38,7 +50,16 @@ public record Selector(String metric, List<Matcher> matchers) {
     public Selector without(String label, String pattern) {
         List<Matcher> all = new ArrayList<>(matchers);
         all.add(new Matcher(label, Operator.MATCHES_NOT, pattern, new LabelPattern(pattern)));
-        return new Selector(metric, all);
+        return new Selector(metric, all, test);
+    }
+
+    /** Returns this selector with another test. On a request metric, that may read only the labels that its {@link RequestShape} retains. */
+    public Selector where(LabelTest other) {
+        return new Selector(metric, matchers, other);
+    }
+
+    boolean acceptsAll() {
+        return matchers.isEmpty() && test.equals(ANY);
     }
 
     /** How a label is compared. */
@@ -124,7 +145,7 @@ public record Selector(String metric, List<Matcher> matchers) {
     boolean acceptsLabels(Map<String, String> labels) {
         for (Matcher matcher : matchers)
             if (!matcher.isOfInstance() && !matcher.accepts(labels.getOrDefault(matcher.label(), ""))) return false;
-        return true;
+        return test.accepts(labels);
     }
 
     /** Returns whether the selector matches the series in any cohort, so that the series must be stored. */

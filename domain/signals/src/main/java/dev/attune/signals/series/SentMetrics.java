@@ -2,16 +2,21 @@ package dev.attune.signals.series;
 
 import dev.attune.model.text.SpellChecker;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The names and labels of the metrics that an application sends. Explains why a selector cannot match. */
 public final class SentMetrics {
     private static final Set<String> SERVER_LABELS = Set.of("instance", "cohort");
+
+    private static final Pattern TIMER = Pattern.compile("(?!jvm_|process_).*(seconds|duration)(_count)?");
+    private static final Pattern STATUS = Pattern.compile("(?i)status|code|outcome|result");
 
     private final Map<String, List<String>> labelsByMetric;
     private final @Nullable RequestMetric requests;
@@ -29,6 +34,18 @@ public final class SentMetrics {
     /** Returns the request metric that the application has named in its settings. */
     public Optional<RequestMetric> requests() {
         return Optional.ofNullable(requests);
+    }
+
+    /** Returns the metrics that measure durations and have labels, other than the JVM's. Those with a status come first. */
+    public List<String> listTimers() {
+        return labelsByMetric.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty()
+                        && TIMER.matcher(each.getKey()).matches())
+                .sorted(Comparator.comparing(each -> each.getValue().stream().noneMatch(STATUS.asPredicate())))
+                .map(each -> DistributionSeries.nameHistogram(each.getKey()))
+                .filter(each -> contains(each + DistributionSeries.SUM))
+                .distinct()
+                .toList();
     }
 
     /** Returns whether any instance has sent the metric. */

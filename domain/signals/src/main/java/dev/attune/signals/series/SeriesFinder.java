@@ -73,7 +73,7 @@ final class SeriesFinder {
 
     private Stream<Series> match(Stream<Series> candidates, Selector selector, ConnectedInstances fleet) {
         limitCheck.run();
-        if (selector.matchers().isEmpty()) return candidates;
+        if (selector.acceptsAll()) return candidates;
         if (cachedMatches + matches.size() > CACHED_MATCHES_MAX) clearCache();
         Map<Object, Boolean> known = matches.computeIfAbsent(selector, none -> new IdentityHashMap<>());
         boolean namesInstances = selector.matchers().stream().anyMatch(Selector.Matcher::isOfInstance);

@@ -1,8 +1,10 @@
 package dev.attune.signals.series;
 
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -10,22 +12,34 @@ import java.util.stream.Collectors;
 public final class StepTotals {
     private final Map<String, List<Series>> byInstance;
     private final Steps steps;
+    private final double unit;
 
     StepTotals(List<Series> selected, Steps steps) {
-        this.byInstance = selected.stream().collect(Collectors.groupingBy(each -> each.id.instance()));
-        this.steps = steps;
+        this(selected.stream().collect(Collectors.groupingBy(each -> each.id.instance())), steps, 1);
     }
 
-    /** Returns the totals of each combination of some labels' values. A missing label has an empty value. */
-    public Map<List<String>, StepTotals> splitBy(List<String> labels) {
+    private StepTotals(Map<String, List<Series>> byInstance, Steps steps, double unit) {
+        this.byInstance = byInstance;
+        this.steps = steps;
+        this.unit = unit;
+    }
+
+    /** Returns these totals with their {@linkplain #sum sums} multiplied, as from milliseconds to seconds. */
+    public StepTotals scaleSums(double factor) {
+        return new StepTotals(byInstance, steps, factor * unit);
+    }
+
+    /** Returns the totals of the series whose labels have the same key. */
+    public <K> Map<K, StepTotals> splitBy(Function<Map<String, String>, K> key) {
+        // Many series share their labels.
+        Map<Map<String, String>, K> known = new IdentityHashMap<>();
         return byInstance.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(
-                        each -> labels.stream()
-                                .map(label -> each.id.labels().getOrDefault(label, ""))
-                                .toList(),
+                        each -> known.computeIfAbsent(each.id.labels(), key),
                         LinkedHashMap::new,
-                        Collectors.collectingAndThen(Collectors.toList(), each -> new StepTotals(each, steps))));
+                        Collectors.collectingAndThen(
+                                Collectors.toList(), each -> new StepTotals(each, steps).scaleSums(unit))));
     }
 
     /** Returns whether the instance has any of the series. */
@@ -69,7 +83,7 @@ public final class StepTotals {
 
     /** Returns the sum of the observed values, or the increase of counters; NaN if nothing was reported. */
     public double sum(String instance, long endMillis) {
-        return total(instance, series -> series.sum(steps.at(endMillis) - 1));
+        return unit * total(instance, series -> series.sum(steps.at(endMillis) - 1));
     }
 
     /** Returns the sum of the values that several instances observed in a step; 0 if nothing was reported. */

@@ -21,7 +21,9 @@ class RouteEvictionTest {
     private static final List<String> INSTANCES = List.of("a", "b", "c");
     private static final Selector ONE_ROUTE = Selector.parse(REQUESTS + "{uri='/r1'}");
     private static final RequestShape SHAPE = new RequestShape(
-            new RequestMetric(REQUESTS, "status", "uri"), Selector.of(REQUESTS).without("uri", RouteLabels.PROBES));
+            new RequestMetric(REQUESTS, "status", "uri"),
+            Selector.of(REQUESTS).without("uri", RouteLabels.PROBES),
+            labels -> List.of());
     private static final Selector POOL = Selector.of("pool_active");
 
     private final SignalStore store = new SignalStore("prod/orders", SignalLimits.DEFAULT);

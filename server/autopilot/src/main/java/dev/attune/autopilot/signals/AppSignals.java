@@ -1,11 +1,11 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.config.record.Excerpts;
-import dev.attune.health.bake.TrafficLog;
-import dev.attune.health.guards.GuardMetrics;
-import dev.attune.health.guards.TrafficRecorder;
 import dev.attune.health.verdict.NewErrors;
 import dev.attune.health.verdict.StageEvidence.NewError;
+import dev.attune.health.work.Conventions;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.TrafficRecorder;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
 import dev.attune.services.notify.event.LogExcerpts;
@@ -91,11 +91,11 @@ final class AppSignals {
         this.templates = new LogTemplates(name);
         this.logs = new LogSignals(templates);
         this.deployments = new Deployments(nowMillis);
-        this.traffic = new TrafficLog(steps.at(nowMillis));
+        this.traffic = new TrafficLog(steps, steps.at(nowMillis));
         this.recorder = new TrafficRecorder(traffic);
         store.passRequestsTo(recorder);
         store.want(interests.selectors(), List.of());
-        store.nameRequests(null, GuardMetrics.listRequestShapes(null));
+        store.nameRequests(null, Conventions.listShapes(null));
         store.searchTemplatesWith(templates::findContaining);
     }
 
@@ -117,6 +117,7 @@ final class AppSignals {
         if (!instance.isEmpty() && (room.growth() > 0 || joined)) {
             reportedMillis = nowMillis;
             traffic.noteReport(instance);
+            recorder.readGauges(instance, batch.measurements());
         }
         EnumMap<SampleOutcome, Long> outcomes = new EnumMap<>(SampleOutcome.class);
         // Histograms go first, so that their counts and sums are not taken for counters of their own.
@@ -206,6 +207,8 @@ final class AppSignals {
         logs.take(nowMillis, each -> store.offer(name, each, nowMillis));
         if (interests.expire(nowMillis)) applyInterests();
         store.measure(nowMillis);
+        if (!traffic.hasRecentRequests())
+            traffic.noteOtherTimers(store.metricNames(nowMillis).listTimers());
         droppedMetrics = store.listDroppedMetrics(nowMillis - DROPPED_MILLIS);
         canaryErrors.expire(nowMillis);
         unconnected.entrySet().removeIf(each -> {
@@ -283,9 +286,11 @@ final class AppSignals {
         return !interests.isEmpty() || !watches.isEmpty();
     }
 
-    /** Returns the names of the metrics that get time series. */
+    /** Returns the names of the metrics that get time series, or that the judges read in each report. */
     synchronized Set<String> listStoredMetrics() {
         Set<String> names = new HashSet<>(store.listHistogramSums());
+        names.add(Conventions.READY);
+        names.addAll(Conventions.IN_PROGRESS);
         interests.selectors().forEach(each -> names.add(each.metric()));
         return names;
     }
@@ -299,7 +304,7 @@ final class AppSignals {
         if (Objects.equals(requests, metric)) return;
         requests = metric;
         recorder.nameRequests(metric);
-        store.nameRequests(metric, GuardMetrics.listRequestShapes(metric));
+        store.nameRequests(metric, Conventions.listShapes(metric));
         applyInterests();
     }
 

@@ -3,7 +3,7 @@ package dev.attune.autopilot.signals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.health.bake.Visibility;
+import dev.attune.health.canary.Visibility;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.services.autopilot.TrafficSurvey;

@@ -1,7 +1,7 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.services.autopilot.TrafficSource;
 import dev.attune.signals.series.Steps;
 import java.util.List;
@@ -48,7 +48,8 @@ public final class LeaderTraffic implements TrafficSource {
     @Override
     public <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader) {
         SignalScope scope = toScope(application);
-        if (signals.sinceMillis(scope) == Long.MAX_VALUE) return reader.apply(new TrafficLog(steps().at(nowMillis)));
+        if (signals.sinceMillis(scope) == Long.MAX_VALUE)
+            return reader.apply(new TrafficLog(steps(), steps().at(nowMillis)));
         return signals.application(scope).readTraffic(nowMillis, reader);
     }
 

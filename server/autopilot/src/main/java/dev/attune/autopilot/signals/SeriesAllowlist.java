@@ -1,6 +1,7 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.health.guards.GuardMetrics;
+import dev.attune.health.work.Conventions;
 import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SignalStore.Plausible;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class SeriesAllowlist {
             Selector.of("adapter_caffeine_max"),
             Selector.of("up"));
 
-    private static final List<Selector> REQUESTS = GuardMetrics.listRequestShapes(null).stream()
+    private static final List<Selector> REQUESTS = Conventions.listShapes(null).stream()
             .flatMap(each -> each.metric().selectors().stream())
             .toList();
 

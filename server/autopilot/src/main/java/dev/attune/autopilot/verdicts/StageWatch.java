@@ -6,8 +6,10 @@ import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.autopilot.signals.LeaderSignalStore;
+import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.QueryTimeout;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.GuardSampler;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageAnalysis;
@@ -68,7 +70,7 @@ final class StageWatch {
     private final RolloutTimes times;
     private final BooleanSupplier comparesRoutes;
     private final ProtectedStage protection;
-    private final FleetHistories histories = new FleetHistories();
+    private final FleetHistories histories;
     private final List<CodedWarning> warnings = new ArrayList<>();
     private final GuardCharts charts = new GuardCharts();
     private final Map<String, Double> earlier = new HashMap<>();
@@ -92,6 +94,7 @@ final class StageWatch {
         this.signals = signals;
         this.guards = List.copyOf(guards);
         this.times = times;
+        this.histories = new FleetHistories(new LeaderTraffic(signals));
         this.protection = new ProtectedStage(signals);
     }
 
@@ -267,8 +270,10 @@ final class StageWatch {
         Disturbances others = times.findDisturbances(scope, rollout);
         Function<LeaderSignalStore.View, StageAnalysis> analyze = view ->
                 new StageAnalysis(view.store(), withoutDeparted(cohorts, view.fleet()), change, others, nowMillis);
-        Function<StageAnalysis, StageReview> byRoute =
-                analysis -> analysis.review(evaluator, guards, stage, earlier, histories.read(scope, analysis));
+        CanaryCondition condition =
+                histories.readCondition(scope, sides.list(scope, ComparisonSide.CANARY), changedAtMillis, nowMillis);
+        Function<StageAnalysis, StageReview> byRoute = analysis ->
+                analysis.review(evaluator, guards, stage, earlier, histories.read(scope, analysis), condition);
         boolean strict = comparesRoutes.getAsBoolean() && guards.stream().anyMatch(GuardSpec.Http.class::isInstance);
         StageReview review =
                 evaluateWithBackoff(scope, nowMillis, () -> evaluator.evaluate(stage), analyze.andThen(analysis -> {

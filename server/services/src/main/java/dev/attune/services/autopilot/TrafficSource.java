@@ -1,7 +1,7 @@
 package dev.attune.services.autopilot;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.Optional;

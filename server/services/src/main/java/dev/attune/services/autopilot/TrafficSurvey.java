@@ -1,7 +1,7 @@
 package dev.attune.services.autopilot;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.health.bake.Visibility;
+import dev.attune.health.canary.Visibility;
 import dev.attune.signals.series.Steps;
 import java.util.Map;
 import java.util.Optional;

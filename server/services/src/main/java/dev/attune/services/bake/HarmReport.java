@@ -1,10 +1,14 @@
 package dev.attune.services.bake;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HarmList;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.health.bake.Harm;
+import dev.attune.health.work.Symptom;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -28,7 +32,7 @@ public record HarmReport(
         String environment,
         String application,
         State state,
-        Harm harm,
+        @JsonSerialize(converter = ToStored.class) @JsonDeserialize(converter = FromStored.class) Harm harm,
         long foundMillis,
         List<Suspect> suspects,
         String remark,
@@ -37,6 +41,20 @@ public record HarmReport(
     public static final KeyRange ALL = KeyRange.prefix(SystemKeys.of("harm/"));
 
     private static final int SUSPECTS_SHOWN = 3;
+
+    static final class ToStored extends StdConverter<Harm, StoredHarm> {
+        @Override
+        public StoredHarm convert(Harm harm) {
+            return StoredHarm.of(harm);
+        }
+    }
+
+    static final class FromStored extends StdConverter<StoredHarm, Harm> {
+        @Override
+        public Harm convert(StoredHarm stored) {
+            return stored.toHarm();
+        }
+    }
 
     /** The states of a finding. The names are stored. */
     public enum State {
@@ -109,7 +127,7 @@ public record HarmReport(
                                 ? ""
                                 : "It was worse since " + describeSuspects() + ": " + harm.describe() + ".";
                 };
-        boolean hasTemplate = harm.kind() == Harm.Kind.NEW_ERROR && state != State.RECOVERED;
+        boolean hasTemplate = harm.symptom() == Symptom.NEW_ERROR && state != State.RECOVERED;
         return ((hasTemplate ? "To read the error, run attune metrics templates  " + name + ". " : "") + remark + " "
                         + advice)
                 .strip()
@@ -145,7 +163,7 @@ public record HarmReport(
                 state.word(),
                 ApiValues.time(foundMillis),
                 harm.describe(),
-                harm.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                harm.symptom().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 ApiValues.emptyToNull(remark),
                 suspects.stream()
                         .map(each -> new HarmList.Suspect(

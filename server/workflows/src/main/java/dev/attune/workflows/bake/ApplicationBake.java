@@ -10,7 +10,7 @@ import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.Harm;
 import dev.attune.health.bake.ReferenceSummary;
-import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.bake.HarmReport;
 import dev.attune.services.instances.OpenCrashes;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -113,15 +114,15 @@ final class ApplicationBake {
         int length = (int) Math.max(usual, measureContinuation(write, result, step));
         untilMillis.put(number, (step + length + 1) * steps.millis());
         switch (result.outcome()) {
-            case IN_PROGRESS -> bake.begin(number, step, write.isOnCanary(view));
+            case IN_PROGRESS -> {
+                boolean isOnCanary = write.isOnCanary(view);
+                changeBake(nowMillis, log -> bake.begin(log, number, step, isOnCanary));
+            }
             case REFUSED -> bake.refuse(number);
             case ROLLED_BACK -> bake.rollBack(number, step, length);
             case RELEASED -> {
                 boolean isUndo = write.isUndo(view);
-                readTraffic(nowMillis, log -> {
-                    bake.takeEffect(log, number, step, length, isUndo);
-                    return bake;
-                });
+                changeBake(nowMillis, log -> bake.takeEffect(log, number, step, length, isUndo));
                 if (isUndo) withdrawUndone(view);
             }
         }
@@ -144,16 +145,24 @@ final class ApplicationBake {
         return context.traffic().read(application, nowMillis, reader);
     }
 
+    private void changeBake(long nowMillis, Consumer<TrafficLog> change) {
+        readTraffic(nowMillis, log -> {
+            change.accept(log);
+            return bake;
+        });
+    }
+
+    boolean hasReference() {
+        return bake.hasReference();
+    }
+
     /** Evaluates the steps that have finished. It may undo a write. */
     void check(StoreView view, boolean hasInstances, long nowMillis) {
         hasHadInstances |= hasInstances;
         if (bake.isDue(steps.at(nowMillis))) {
             Bake.Reaction reaction = chooseReaction(view);
             Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
-            readTraffic(nowMillis, log -> {
-                bake.check(log, deaths, reaction);
-                return bake;
-            });
+            changeBake(nowMillis, log -> bake.check(log, deaths, reaction));
         }
         bake.finding()
                 .filter(found -> reporter.isNew(found) && !found.outlastsUndo())

@@ -198,7 +198,8 @@ public final class BakeRunner {
         references.refresh(
                 reporting.stream()
                         .filter(undoes)
-                        .filter(each -> !bakes.containsKey(each))
+                        .filter(each ->
+                                !bakes.containsKey(each) || !bakes.get(each).hasReference())
                         .toList(),
                 nowMillis);
         return Stream.of(

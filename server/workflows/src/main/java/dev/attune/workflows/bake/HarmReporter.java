@@ -6,8 +6,8 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
 import dev.attune.health.bake.Bake;
-import dev.attune.health.bake.Harm;
-import dev.attune.health.bake.TrafficLog;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.bake.HarmReport;
 import dev.attune.services.bake.HarmReport.State;
@@ -91,7 +91,7 @@ final class HarmReporter {
         boolean announced = failedUndo
                 || (isNew(found)
                         && (state == State.UNDONE
-                                || (hasNewSuspects && found.harm().kind() != Harm.Kind.DIES)));
+                                || (hasNewSuspects && found.harm().symptom() != Symptom.DIES)));
         store(new HarmReport(
                 application.environment(),
                 application.application(),
@@ -168,7 +168,7 @@ final class HarmReporter {
                             next.environment(),
                             next.application(),
                             next.state().word(),
-                            next.harm().kind());
+                            next.harm().symptom());
         report = next;
         context.store().accept(Operation.Put.of(HarmReport.key(application), Records.write(next)));
     }

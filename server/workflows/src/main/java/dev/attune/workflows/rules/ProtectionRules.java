@@ -5,7 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.catalog.RuleList;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.health.bake.Visibility;
+import dev.attune.health.canary.Visibility;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.files.CatalogReader;
 import dev.attune.services.keyspace.StoreView;

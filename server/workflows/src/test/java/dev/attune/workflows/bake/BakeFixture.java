@@ -9,8 +9,10 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
-import dev.attune.health.bake.TrafficLog;
-import dev.attune.health.routes.Responses;
+import dev.attune.health.work.InstanceState;
+import dev.attune.health.work.Outcome;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -210,7 +212,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
 
     private void report(String application) {
         Map<String, String> keys = readKeys(application);
-        TrafficLog log = logs.computeIfAbsent(application, absent -> new TrafficLog(steps().at(clock.millis())));
+        TrafficLog log =
+                logs.computeIfAbsent(application, absent -> new TrafficLog(steps(), steps().at(clock.millis())));
         log.advanceTo(steps().at(clock.millis()));
         for (int i = 0; i < 3; i++) {
             String instance = instancePrefix + i;
@@ -221,7 +224,13 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
             log.add(
                     instance,
                     "GET /orders",
-                    Responses.of(status, count, count * Double.parseDouble(keys.getOrDefault("seconds", "0.03"))));
+                    Work.of(
+                            Outcome.ofHttpStatus(status),
+                            count,
+                            count * Double.parseDouble(keys.getOrDefault("seconds", "0.03"))));
+            if (keys.containsKey("ready"))
+                log.addState(
+                        instance, new InstanceState(0, 0, 1, keys.get("ready").equals("true") ? 0 : 1));
             if (keys.containsKey("error")) log.addError(keys.get("error"));
         }
     }
@@ -300,7 +309,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
 
     @Override
     public <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader) {
-        TrafficLog log = logs.getOrDefault(application.application(), new TrafficLog(steps().at(nowMillis)));
+        TrafficLog log = logs.getOrDefault(application.application(), new TrafficLog(steps(), steps().at(nowMillis)));
         log.advanceTo(steps().at(nowMillis));
         return reader.apply(log);
     }

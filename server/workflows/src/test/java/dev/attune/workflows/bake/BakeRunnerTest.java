@@ -20,6 +20,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.bake.BakeRecord;
+import dev.attune.services.bake.HarmReport;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.publish.WriteOptions;
@@ -312,6 +313,28 @@ final class BakeRunnerTest {
                 .satisfiesExactly(
                         billing -> assertThat(billing).endsWith("run: attune rollback prod --write " + own),
                         mail -> assertThat(mail).startsWith("The write was undone by attune:bake-time."));
+    }
+
+    @Test
+    void writeThatLeavesMostInstancesUnready_isUndone_andStoredAsEarlierVersionsRead() {
+        leader.set(ADA, "ready", "true");
+        leader.setBake(UNDO);
+        leader.pass(600);
+        leader.set(ADA, "ready", "false");
+        leader.pass(90);
+
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("3 of 3 instances are not ready", "undone by");
+        assertThat(leader.store
+                        .range(HarmReport.ALL, ReadLevel.LINEARIZABLE)
+                        .get(0)
+                        .value()
+                        .toUtf8())
+                .contains("\"kind\":\"DIES\"", "\"symptom\":\"UNREADY\"");
+        leader.pass(90);
+        assertThat(listEventStates()).containsExactly("undone", "recovered");
     }
 
     @Test

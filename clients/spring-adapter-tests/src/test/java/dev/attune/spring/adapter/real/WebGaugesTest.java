@@ -159,7 +159,7 @@ class WebGaugesTest {
     @Test
     void applicationWithoutWebServer_reportsOnlyReadiness() throws Exception {
         try (RunningApplication application = new RunningApplication(Application.class, Web.NONE, "")) {
-            awaitTrue(() -> application.listReceivedMetrics().contains("attune_ready"));
+            awaitTrue(() -> application.listReceivedMetrics().contains("attune_instance_ready"));
             assertThat(read(application.bean(RequestGauge.class))).isEmpty();
         }
     }

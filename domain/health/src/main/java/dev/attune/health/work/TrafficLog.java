@@ -1,6 +1,6 @@
-package dev.attune.health.bake;
+package dev.attune.health.work;
 
-import dev.attune.health.routes.Responses;
+import dev.attune.signals.series.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,17 +17,20 @@ import java.util.stream.Stream;
 
 /**
  * The requests and error lines of one application, summed over its instances as they arrive. It always has the ten minutes before the present,
- * and it retains single steps while a {@link Bake} reads them. Unlike the series of instances, it outlasts a deployment. Not thread-safe.
+ * and it retains single steps while a judge reads them. Unlike the series of instances, it outlasts a deployment. Not thread-safe.
  */
 public final class TrafficLog {
     /** The longest window of the rule. */
-    static final int RECORDED_STEPS_MAX = 36;
+    private static final int RECORDED_STEPS_MAX = 36;
 
-    static final int MINUTE_STEPS = 6;
-    static final int HOUR_STEPS = 360;
+    public static final int MINUTE_STEPS = 6;
+    public static final int HOUR_STEPS = 360;
 
     // A write is noticed a little late, and its reference must end before it.
     private static final int SINGLE_STEPS = 9;
+    private static final int OPERATIONS_MAX = 300;
+    private static final int INSTANCES_MAX = 2_000;
+    private static final int TIMERS_NAMED = 3;
     private static final int LATEST_STEPS = 3;
     private static final int BLOCK_STEPS = 12;
     private static final int BLOCKS = 5;
@@ -42,7 +45,8 @@ public final class TrafficLog {
     private static final int POINT_BYTES = 44;
     private static final int NAME_BYTES = 48;
 
-    final ErrorHistory errors = new ErrorHistory();
+    private final Steps resolution;
+    private final ErrorHistory errors = new ErrorHistory();
 
     // The finished steps, the newest last.
     private final List<Period> steps = new ArrayList<>();
@@ -52,10 +56,11 @@ public final class TrafficLog {
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final NavigableSet<Long> outageSteps = new TreeSet<>();
 
-    private final SortedMap<String, Responses> routes = new TreeMap<>();
-    private final SortedMap<String, Responses> instances = new TreeMap<>();
+    private final SortedMap<String, Work> routes = new TreeMap<>();
+    private final SortedMap<String, Work> instances = new TreeMap<>();
+    private final SortedMap<String, InstanceState> states = new TreeMap<>();
     private final SortedMap<String, Integer> newErrors = new TreeMap<>();
-    private Responses total = Responses.NONE;
+    private Work total = Work.NONE;
     private int errorLines;
     private boolean incomplete;
 
@@ -68,7 +73,9 @@ public final class TrafficLog {
     private double gapSteps;
     private double gaps;
     private boolean recordsRoutes = true;
+    private boolean lacksRoutes;
     private long closedBytes;
+    private List<String> otherTimers = List.of();
 
     private record Block(long lastStep, Period period) {}
 
@@ -81,7 +88,8 @@ public final class TrafficLog {
     public record Point(long step, float succeeded, float failed, float other, float meanSeconds, int errorLines) {}
 
     /** Starts an empty log at a step. */
-    public TrafficLog(long step) {
+    public TrafficLog(Steps resolution, long step) {
+        this.resolution = resolution;
         this.step = step;
     }
 
@@ -92,18 +100,29 @@ public final class TrafficLog {
             lastRequestStep = step;
             lastEmptyMinuteStep = step;
         }
-        if (instances.size() < Period.INSTANCES_MAX) instances.putIfAbsent(instance, Responses.NONE);
+        if (instances.size() < INSTANCES_MAX) instances.putIfAbsent(instance, Work.NONE);
     }
 
-    /** Adds responses to the present step. An instance that had no requests reports none. */
-    public void add(String instance, String route, Responses responses) {
+    /** Adds work to the present step. An instance that had no requests reports none. */
+    public void add(String instance, String operation, Work work) {
         noteReport(instance);
-        total = total.plus(responses);
-        if (instances.computeIfPresent(instance, (same, before) -> before.plus(responses)) != null)
-            measureGap(instance);
-        boolean isEmpty = responses.all() == 0 && responses.seconds() == 0;
-        if (recordsRoutes && !isEmpty && (routes.size() < Period.ROUTES_MAX || routes.containsKey(route)))
-            routes.merge(route, responses, Responses::plus);
+        total = total.plus(work);
+        if (instances.computeIfPresent(instance, (same, before) -> before.plus(work)) != null) measureGap(instance);
+        addOperation(operation, work);
+    }
+
+    /** Adds work only to its operation. */
+    void addOperation(String operation, Work work) {
+        if (work.all() == 0 && work.seconds() == 0) return;
+        lacksRoutes |= !recordsRoutes;
+        if (recordsRoutes && (routes.size() < OPERATIONS_MAX || routes.containsKey(operation)))
+            routes.merge(operation, work, Work::plus);
+    }
+
+    /** Adds what an instance has reported about itself to the present step. */
+    public void addState(String instance, InstanceState state) {
+        noteReport(instance);
+        if (instances.containsKey(instance)) states.merge(instance, state, InstanceState::plus);
     }
 
     private void measureGap(String instance) {
@@ -135,8 +154,9 @@ public final class TrafficLog {
     /** Frees the memory of single routes. */
     public void dropRoutes() {
         routes.clear();
-        steps.replaceAll(Period::withoutRoutes);
-        blocks.replaceAll(each -> new Block(each.lastStep, each.period.withoutRoutes()));
+        lacksRoutes = true;
+        steps.replaceAll(Period::withoutOperations);
+        blocks.replaceAll(each -> new Block(each.lastStep, each.period.withoutOperations()));
         measure();
     }
 
@@ -150,18 +170,22 @@ public final class TrafficLog {
     }
 
     private void finishStep() {
-        steps.add(new Period(
+        Period finished = new Period(
                 1,
+                instances.size(),
                 total,
-                pack(routes),
-                pack(instances),
+                Table.NO_WORK.with(routes),
+                true,
+                Table.NO_WORK.with(instances),
+                Table.NO_STATES.with(states),
                 newErrors.isEmpty() ? Map.of() : new TreeMap<>(newErrors),
-                incomplete));
+                incomplete);
+        steps.add(lacksRoutes ? finished.withoutOperations() : finished);
         points.addLast(new Point(
                 step,
-                (float) total.succeeded(),
-                (float) total.failed(),
-                (float) (total.all() - total.succeeded() - total.failed()),
+                (float) total.done(),
+                (float) total.errors(),
+                (float) (total.all() - total.done() - total.errors()),
                 (float) total.meanSeconds(),
                 errorLines));
         if (points.size() > POINTS) points.removeFirst();
@@ -176,15 +200,17 @@ public final class TrafficLog {
 
         routes.clear();
         instances.clear();
+        states.clear();
+        lacksRoutes = false;
         newErrors.clear();
-        total = Responses.NONE;
+        total = Work.NONE;
         errorLines = 0;
         incomplete = false;
         step++;
     }
 
-    private static ResponseTable pack(SortedMap<String, Responses> rows) {
-        return rows.isEmpty() ? ResponseTable.EMPTY : new ResponseTable(rows);
+    private static Period sum(List<Period> parts) {
+        return Period.sum(parts, OPERATIONS_MAX, INSTANCES_MAX);
     }
 
     private void addToBlock(long number, Period period) {
@@ -192,7 +218,7 @@ public final class TrafficLog {
         boolean isFull =
                 blocks.isEmpty() || blocks.get(blocks.size() - 1).period.steps() == BLOCK_STEPS;
         Period before = isFull ? Period.NONE : blocks.remove(blocks.size() - 1).period;
-        blocks.add(new Block(number, Period.sum(List.of(before, period))));
+        blocks.add(new Block(number, sum(List.of(before, period))));
         if (blocks.size() > BLOCKS) blocks.remove(0);
     }
 
@@ -203,14 +229,33 @@ public final class TrafficLog {
     }
 
     /** An outage in the reference would hide the next harm. A write during one is compared with its latest steps instead. */
-    private boolean isOutage(Responses now) {
-        if (now.failed() < OUTAGE_FAILURES_MIN || blocks.isEmpty()) return false;
-        Responses usual = Period.total(blocks.stream().map(Block::period).toList(), Period::total);
-        return now.failed() / now.all() >= usual.failed() / usual.all() + OUTAGE_RISE;
+    private boolean isOutage(Work now) {
+        if (now.errors() < OUTAGE_FAILURES_MIN || blocks.isEmpty()) return false;
+        Work usual = Period.total(blocks.stream().map(Block::period).toList(), Period::total);
+        return now.errors() / now.all() >= usual.errors() / usual.all() + OUTAGE_RISE;
     }
 
     private int countStepsPerReport() {
         return gaps == 0 ? 1 : (int) Math.min(MINUTE_STEPS, Math.round(gapSteps / gaps));
+    }
+
+    public ErrorHistory errors() {
+        return errors;
+    }
+
+    /** Returns whether a request has ended in the last minute. */
+    public boolean hasRecentRequests() {
+        return points.stream()
+                .anyMatch(each -> each.step >= step - MINUTE_STEPS && each.succeeded + each.failed + each.other > 0);
+    }
+
+    /** Sets the timers that an application without requests reports instead. */
+    public void noteOtherTimers(List<String> names) {
+        otherTimers = List.copyOf(names.subList(0, Math.min(TIMERS_NAMED, names.size())));
+    }
+
+    public List<String> listOtherTimers() {
+        return otherTimers;
     }
 
     /** Returns the step that has not finished yet. */
@@ -224,13 +269,13 @@ public final class TrafficLog {
     }
 
     /** Returns the newest finished steps that have a number from this one on, oldest first, and goes on retaining them. */
-    List<Period> readSince(long first) {
+    public List<Period> readSince(long first) {
         recordedUntilStep = step + SINGLE_STEPS;
         return select(first, step);
     }
 
     /** Returns the finished steps of the last 90 seconds, oldest first. */
-    List<Period> readRecent() {
+    public List<Period> readRecent() {
         return select(step - SINGLE_STEPS, step);
     }
 
@@ -242,22 +287,23 @@ public final class TrafficLog {
     }
 
     /** Returns how the application did before a recent step. */
-    Reference readReference(long end) {
+    public Reference readReference(long end) {
         List<Period> parts = new ArrayList<>(blocks.stream().map(Block::period).toList());
         for (long each = step - SINGLE_STEPS; each < end; each++)
             if (isUsual(each)) parts.addAll(select(each, each + 1));
         int stepsPerReport = countStepsPerReport();
         return new Reference(
                 end,
-                Period.sum(parts),
-                Period.sum(select(end - Math.max(LATEST_STEPS, stepsPerReport), end)),
+                sum(parts),
+                sum(select(end - Math.max(LATEST_STEPS, stepsPerReport), end)),
+                resolution.millis() / 1_000.0,
                 stepsPerReport,
                 firstStep <= end - HOUR_STEPS,
                 firstStep <= end - HOUR_STEPS && lastEmptyMinuteStep <= end - HOUR_STEPS);
     }
 
     /** Keeps the time from a step until now out of later references, because the application was harmed in it. */
-    void ignoreSince(long first) {
+    public void ignoreSince(long first) {
         blocks.removeIf(each -> each.lastStep >= first);
         ignoredUntilStep = step - 1;
     }
@@ -273,7 +319,7 @@ public final class TrafficLog {
         for (Period each : Stream.concat(steps.stream(), blocks.stream().map(Block::period))
                 .toList()) {
             closedBytes += each.bytes();
-            names.addAll(each.routes().names());
+            names.addAll(each.operations().names());
             names.addAll(each.instances().names());
         }
         for (String each : names) closedBytes += NAME_BYTES + each.length();
@@ -281,6 +327,8 @@ public final class TrafficLog {
 
     /** Estimates the memory of this log. */
     public long bytes() {
-        return closedBytes + errors.bytes() + (long) OPEN_ROW_BYTES * (routes.size() + lastReports.size());
+        return closedBytes
+                + errors.bytes()
+                + (long) OPEN_ROW_BYTES * (routes.size() + lastReports.size() + states.size());
     }
 }

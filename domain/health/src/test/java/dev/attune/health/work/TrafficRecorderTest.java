@@ -1,11 +1,10 @@
-package dev.attune.health.guards;
+package dev.attune.health.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.Harm;
-import dev.attune.health.bake.TrafficLog;
 import dev.attune.signals.series.Sample;
 import dev.attune.signals.series.SeriesId;
 import dev.attune.signals.series.SignalLimits;
@@ -23,11 +22,11 @@ final class TrafficRecorderTest {
     private static final double[] BUCKETS = {0.005, 0.05};
 
     private final SignalStore store = new SignalStore("shop", SignalLimits.DEFAULT);
-    private final TrafficLog log = new TrafficLog(FIRST_STEP);
+    private final TrafficLog log = new TrafficLog(Steps.DEFAULT, FIRST_STEP);
     private final Map<SeriesId, Double> totals = new LinkedHashMap<>();
 
     TrafficRecorderTest() {
-        store.nameRequests(null, HttpMetrics.listShapes(null));
+        store.nameRequests(null, Conventions.listShapes(null));
         store.passRequestsTo(new TrafficRecorder(log));
     }
 
@@ -61,8 +60,8 @@ final class TrafficRecorderTest {
         }
 
         assertThat(bake.finding().orElseThrow().harm())
-                .extracting(Harm::kind, Harm::before, Harm::count)
-                .containsExactly(Harm.Kind.FAILS, 0.0, 240L);
+                .extracting(Harm::symptom, Harm::before, Harm::count)
+                .containsExactly(Symptom.FAILS, 0.0, 240L);
     }
 
     @Test

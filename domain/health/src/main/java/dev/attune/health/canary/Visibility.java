@@ -1,5 +1,10 @@
-package dev.attune.health.bake;
+package dev.attune.health.canary;
 
+import dev.attune.health.bake.HarmRule;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Table;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
 import java.util.List;
 
 /** What the metrics of an application can show about a write. The names travel between nodes. */
@@ -23,7 +28,7 @@ public enum Visibility {
                 log.readRecent().stream().dropWhile(each -> !each.isHeard()).toList();
         double requests = Period.total(steps, Period::total).all();
         if (requests == 0) return NO_REQUESTS;
-        ResponseTable instances = Period.sum(steps).instances();
+        Table<Work> instances = Period.sum(steps).instances();
         long serving = instances.names().stream()
                 .filter(each -> instances.get(each).all() > 0)
                 .count();

@@ -1,10 +1,10 @@
-package dev.attune.health.bake;
+package dev.attune.health.work;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Remembers when each error template of a log last appeared, and since when it keeps appearing. Not thread-safe. */
-final class ErrorHistory {
+public final class ErrorHistory {
     private static final int DAY_STEPS = 8_640;
     private static final int TEMPLATES_MAX = 1_024;
     private static final int ENTRY_BYTES = 100;
@@ -24,19 +24,19 @@ final class ErrorHistory {
     }
 
     /** Returns whether a template appeared in or after a step. */
-    boolean isNewSince(String template, long step) {
+    public boolean isNewSince(String template, long step) {
         Run run = runs.get(template);
         return run != null && run.firstStep >= step;
     }
 
     /** Returns the step of a template's last line; {@link Long#MIN_VALUE} if it has none. */
-    long findLastStep(String template) {
+    public long findLastStep(String template) {
         Run run = runs.get(template);
         return run == null ? Long.MIN_VALUE : run.lastStep;
     }
 
     /** Forgets the templates that appeared in or after a step, so that they are new again. */
-    void forgetSince(long step) {
+    public void forgetSince(long step) {
         runs.values().removeIf(each -> each.firstStep >= step);
     }
 

@@ -1,0 +1,117 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Progress;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides the result of a write after which no harm was found. That is good news only if Attune saw the work succeed. */
+final class QuietResult {
+    private static final double MOST = 0.5;
+    private static final double LOST_SHARE = 0.25;
+    private static final double MAIN_OPERATION_SHARE = 0.2;
+
+    private final Reference reference;
+    private final Period usual;
+    private final Period after;
+    private final Period end;
+    private final List<String> otherTimers;
+
+    /** @param steps those since the write */
+    QuietResult(Reference reference, List<Period> steps, TrafficLog log) {
+        this.reference = reference;
+        this.usual = reference.usual();
+        this.after = Period.sum(steps);
+        this.end = Period.sumNewest(steps, HarmRule.LASTING_STEPS);
+        this.otherTimers = log.listOtherTimers();
+    }
+
+    BakeVerdict decide() {
+        return findGap()
+                .or(this::findDoubt)
+                .map(BakeVerdict::notJudged)
+                .orElseGet(() -> new BakeVerdict(
+                        BakeVerdict.Result.NO_HARM_SEEN,
+                        Math.round(after.total().all()) + " requests, " + describe(after.total()) + " (before: "
+                                + describe(usual.total()) + ")"
+                                + (reference.longHistory()
+                                        ? ""
+                                        : "; too little history to check silence and new errors")));
+    }
+
+    /** Returns what is missing to compare the requests. */
+    private Optional<String> findGap() {
+        Work now = after.total();
+        if (reference.isTooShort())
+            return Optional.of("too little history before the write, as after a change of leader");
+        if (after.incomplete() || usual.incomplete())
+            return Optional.of("series were dropped, because the leader's memory for metrics is full");
+        if (!end.isHeard()) return Optional.of("the application has stopped reporting");
+        if (now.unknown() > LOST_SHARE * now.all())
+            return Optional.of("the metric of the requests has no HTTP status, so failures are invisible");
+        double usualFailures =
+                usual.total().errors() / Math.max(1, usual.total().all());
+        if (now.all() >= HarmRule.REQUESTS_MIN
+                && Symptom.FAILS.measureShare(now) >= Math.min(MOST, usualFailures + HarmRule.INCIDENT_RISE))
+            return Optional.of(Harm.formatShare(Symptom.FAILS.measureShare(now))
+                    + " of the requests got 5xx responses, which began before the write or did not last");
+        if (!reference.covers(Period.ALL) || now.all() < HarmRule.REQUESTS_MIN)
+            return Optional.of(describeFewRequests());
+        // The rule for silence was off, or the requests ended too late for it.
+        return Optional.of("no request completed at the end")
+                .filter(any -> end.total().all() == 0);
+    }
+
+    /** Returns a sign of harm that is too weak for a report. */
+    private Optional<String> findDoubt() {
+        if (end.listUnready().size() > reference.latest().listUnready().size())
+            return Optional.of(
+                    end.listUnready().size() + " of " + end.countWithReadiness() + " instances are not ready");
+        double lostShare = measureLostShare(after.total()) - measureLostShare(usual.total());
+        if (lostShare >= LOST_SHARE
+                && after.total().done() / after.steps()
+                        < (1 - LOST_SHARE) * usual.total().done() / usual.steps())
+            return Optional.of("fewer requests succeeded, and " + Harm.formatShare(measureLostShare(after.total()))
+                    + " were refused, redirected or abandoned (before: "
+                    + Harm.formatShare(measureLostShare(usual.total())) + ")");
+        if (!end.knowsOperations() || reference.readProgress(end) == Progress.IDLE) return Optional.empty();
+        return usual.operations().names().stream()
+                .filter(this::hasStopped)
+                .findFirst()
+                .map(each -> "the requests to " + each + " have stopped, and may hang");
+    }
+
+    private static double measureLostShare(Work work) {
+        return (work.refused() + work.redirected() + work.abandoned()) / work.all();
+    }
+
+    private boolean hasStopped(String operation) {
+        double successes = usual.countSuccesses(operation, usual);
+        return !operation.equals(Period.UNMATCHED)
+                && end.get(operation).all() == 0
+                && reference.latest().get(operation).all() > 0
+                && successes >= MAIN_OPERATION_SHARE * usual.total().all()
+                && successes * end.steps() / usual.steps() >= HarmRule.SILENCED_REQUESTS_MIN;
+    }
+
+    private String describeFewRequests() {
+        Work before = usual.total();
+        String requests = before.all() + after.total().all() > 0
+                ? "too few requests: " + Math.round(before.done()) + " successful ones before the write, and "
+                        + Math.round(after.total().all()) + " in all after it"
+                : otherTimers.isEmpty()
+                        ? "no requests were reported"
+                        : "no requests were reported, only " + String.join(", ", otherTimers)
+                                + " (if one of these measures requests, name it with attune metrics settings --requests)";
+        return requests + (reference.longHistory() ? "; no new error was reported" : "");
+    }
+
+    private static String describe(Work work) {
+        return Harm.formatShare(Symptom.FAILS.measureShare(work)) + " 5xx"
+                + (work.timed() == 0 ? "" : ", " + Harm.formatDuration(work.meanSeconds()));
+    }
+}

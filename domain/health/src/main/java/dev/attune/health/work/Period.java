@@ -1,0 +1,162 @@
+package dev.attune.health.work;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * What a group of instances reported in some steps.
+ *
+ * @param exposure the steps, summed over the instances
+ * @param operations the work by route. A gateway's requests are in the row of their route, and also among the {@link #UNMATCHED} ones
+ * @param knowsOperations false if they were dropped, and all work counts as unmatched
+ * @param instances has each instance that reported any metric. The guards' periods leave it empty, like the next two
+ * @param newErrors the error lines of the log templates that had appeared recently, by template id
+ * @param incomplete whether a memory limit has cost some of the totals
+ */
+public record Period(
+        int steps,
+        double exposure,
+        Work total,
+        Table<Work> operations,
+        boolean knowsOperations,
+        Table<Work> instances,
+        Table<InstanceState> states,
+        Map<String, Integer> newErrors,
+        boolean incomplete) {
+    /** Stands for all operations together. */
+    public static final String ALL = "";
+
+    /** Stands for the requests that no handler matched, such as those that a security filter answers. */
+    public static final String UNMATCHED = "unmatched paths";
+
+    public static final Period NONE = sum(List.of());
+
+    private static final int BASE_BYTES = 150;
+    private static final int ERROR_BYTES = 60;
+
+    /** Returns one step of some instances, of which only the operations are known. */
+    public static Period ofStep(int instances, Work total, Map<String, Work> operations) {
+        return new Period(
+                1,
+                instances,
+                total,
+                Table.NO_WORK.with(operations),
+                true,
+                Table.NO_WORK,
+                Table.NO_STATES,
+                Map.of(),
+                false);
+    }
+
+    /** Adds up periods, without their new errors. */
+    public static Period sum(List<Period> parts) {
+        return sum(parts, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
+    static Period sum(List<Period> parts, int operationsMax, int instancesMax) {
+        Period sum = new Period(
+                parts.stream().mapToInt(Period::steps).sum(),
+                parts.stream().mapToDouble(Period::exposure).sum(),
+                total(parts, Period::total),
+                Table.NO_WORK.plus(parts.stream().map(Period::operations).toList(), operationsMax),
+                true,
+                Table.NO_WORK.plus(parts.stream().map(Period::instances).toList(), instancesMax),
+                Table.NO_STATES.plus(parts.stream().map(Period::states).toList(), instancesMax),
+                Map.of(),
+                parts.stream().anyMatch(Period::incomplete));
+        return parts.stream().allMatch(Period::knowsOperations) ? sum : sum.withoutOperations();
+    }
+
+    /** Returns the last of some periods, which are oldest first. */
+    public static List<Period> takeNewest(List<Period> parts, int count) {
+        return parts.subList(Math.max(0, parts.size() - count), parts.size());
+    }
+
+    public static Period sumNewest(List<Period> parts, int count) {
+        return sum(takeNewest(parts, count));
+    }
+
+    /** Adds up one subject of some periods, such as an operation. */
+    public static Work total(List<Period> parts, Function<Period, Work> subject) {
+        Work sum = Work.NONE;
+        for (Period each : parts) sum = sum.plus(subject.apply(each));
+        return sum;
+    }
+
+    /** Returns the work of an operation, or of {@link #ALL}. */
+    public Work get(String operation) {
+        return operation.equals(ALL) ? total : operations.get(operation);
+    }
+
+    /** Returns the successes of an operation, by what is usual for it. A mix of operations has no usual outcome. */
+    public double countSuccesses(String operation, Period usual) {
+        return operation.equals(ALL) || operation.equals(UNMATCHED)
+                ? get(operation).done()
+                : get(operation).countSuccesses(usual.get(operation));
+    }
+
+    /** Returns the done requests per instance and step. */
+    public double successRate() {
+        return total.done() / exposure;
+    }
+
+    /** Returns whether any instance reported. Without that, no requests are missing data, and not silence. */
+    public boolean isHeard() {
+        return !instances.isEmpty();
+    }
+
+    /** Returns the number of instances that have reported their readiness. */
+    public int countWithReadiness() {
+        return (int) states.names().stream()
+                .filter(each -> states.get(each).readinessReports() > 0)
+                .count();
+    }
+
+    /** Returns the instances that were mostly unready. */
+    public List<String> listUnready() {
+        return states.names().stream()
+                .filter(each -> states.get(each).isUnready())
+                .toList();
+    }
+
+    /** Returns the share of the instances that were mostly unready; NaN if none reports its readiness. */
+    public double measureUnready() {
+        return (double) listUnready().size() / countWithReadiness();
+    }
+
+    /** Returns the work of some instances, without its operations. */
+    public Period limitTo(Collection<String> names) {
+        Table<Work> own = instances.select(names);
+        Work sum = own.names().stream().map(own::get).reduce(Work.NONE, Work::plus);
+        double share = own.isEmpty()
+                ? 0
+                : (double) own.names().size() / instances.names().size();
+        return new Period(
+                        steps,
+                        share * exposure,
+                        sum,
+                        Table.NO_WORK,
+                        false,
+                        own,
+                        states.select(names),
+                        Map.of(),
+                        incomplete)
+                .withoutOperations();
+    }
+
+    /** Returns the same work as if its operations were unknown. */
+    public Period withoutOperations() {
+        Table<Work> unmatched = Table.NO_WORK.with(Map.of(UNMATCHED, total));
+        return new Period(steps, exposure, total, unmatched, false, instances, states, newErrors, incomplete);
+    }
+
+    long bytes() {
+        return BASE_BYTES
+                + operations.bytes()
+                + instances.bytes()
+                + states.bytes()
+                + (long) ERROR_BYTES * newErrors.size();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.attune.health.work;
+
+import java.util.function.UnaryOperator;
+
+/**
+ * How an application did before a write.
+ *
+ * @param step the step of the write
+ * @param usual about ten minutes, without outages and the periods in which harm was found
+ * @param latest the last moments, which show an incident that had already begun
+ * @param stepSeconds the length of a step
+ * @param stepsPerReport 6 for an application that reports once a minute, as with OpenTelemetry's defaults
+ * @param longHistory whether the application has been followed for an hour, which new errors need
+ * @param steady whether each minute of the last hour had a request
+ */
+public record Reference(
+        long step,
+        Period usual,
+        Period latest,
+        double stepSeconds,
+        int stepsPerReport,
+        boolean longHistory,
+        boolean steady) {
+    private static final int STEPS_MIN = 12;
+    private static final int SUCCESSES_MIN = 10;
+
+    public boolean isTooShort() {
+        return usual.steps() < STEPS_MIN;
+    }
+
+    /** Returns whether an incident that had already begun would show. */
+    public boolean knowsLatest() {
+        return latest.steps() > 0;
+    }
+
+    /** Returns whether an operation, or {@link Period#ALL}, had enough successes to compare with. */
+    public boolean covers(String operation) {
+        return !isTooShort() && usual.countSuccesses(operation, usual) >= SUCCESSES_MIN;
+    }
+
+    /** Returns whether the work in progress of a period hangs. */
+    public Progress readProgress(Period now) {
+        return Progress.of(now, usual, stepSeconds);
+    }
+
+    /** Returns the reference for a part of the application. */
+    public Reference limitTo(UnaryOperator<Period> part) {
+        return new Reference(
+                step, part.apply(usual), part.apply(latest), stepSeconds, stepsPerReport, longHistory, steady);
+    }
+}

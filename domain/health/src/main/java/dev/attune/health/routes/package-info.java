@@ -1,4 +1,4 @@
-/** Compares the HTTP responses of groups of instances, route by route. */
+/** Compares the work of groups of instances, route by route. */
 @NullMarked
 package dev.attune.health.routes;
 

@@ -1,6 +1,6 @@
 package dev.attune.health.bake;
 
-import dev.attune.health.bake.Change.Kind;
+import dev.attune.health.bake.BakedChange.Kind;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
@@ -33,7 +33,7 @@ public final class Bake {
     private static final long NEVER = Long.MAX_VALUE;
 
     // In the order in which they began.
-    private final Map<Long, Change> changes = new LinkedHashMap<>();
+    private final Map<Long, BakedChange> changes = new LinkedHashMap<>();
     private final Map<Long, BakeVerdict> verdicts = new LinkedHashMap<>();
     private final @Nullable ReferenceSummary stored;
     private Reference reference;
@@ -113,14 +113,14 @@ public final class Bake {
     /** Notes a write that some instances may use already. Its rollout judges it, but it is a suspect if another change is followed by harm. */
     public void begin(TrafficLog log, long write, long step, boolean isOnCanary) {
         refreshReference(log, step);
-        put(write, new Change(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true));
+        put(write, new BakedChange(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true));
     }
 
     /** Starts the time of a write. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
         refreshReference(log, step);
         boolean repairs = isUndo && (finding != null || !changes.isEmpty());
-        put(write, new Change(repairs ? Kind.REPAIR : Kind.RELEASED, step, step + steps, false));
+        put(write, new BakedChange(repairs ? Kind.REPAIR : Kind.RELEASED, step, step + steps, false));
         verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));
         if (repairs) noteRepair(step);
         else fromStep = Math.min(fromStep, step + 1);
@@ -135,14 +135,14 @@ public final class Bake {
 
     /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
     public void noteTuningStep(long number, long step) {
-        put(number, new Change(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true));
+        put(number, new BakedChange(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true));
         fromStep = Math.min(fromStep, step + 1);
     }
 
     /** Notes that a write in progress was rolled back. It gets a verdict only if the application does not recover. */
     public void rollBack(long write, long step, int steps) {
-        Change before = changes.get(write);
-        put(write, new Change(Kind.REPAIR, step, step + steps, true));
+        BakedChange before = changes.get(write);
+        put(write, new BakedChange(Kind.REPAIR, step, step + steps, true));
         noteRepair(step);
         repairWasOfCanary = before != null && before.kind() == Kind.ON_CANARY;
     }
@@ -154,7 +154,7 @@ public final class Bake {
 
     /** Ends the time of a write that has been undone. It is no suspect for later harm. */
     public void withdraw(long write) {
-        Change undone = changes.remove(write);
+        BakedChange undone = changes.remove(write);
         if (undone != null && !undone.judged())
             verdicts.put(write, BakeVerdict.notJudged("it was undone before its bake time ended"));
     }
@@ -187,7 +187,7 @@ public final class Bake {
         if (finding != null) finding = new Finding(finding.harm, finding.suspects, finding.step, false);
     }
 
-    private void put(long number, Change change) {
+    private void put(long number, BakedChange change) {
         changes.put(number, change);
         if (changes.size() <= CHANGES_MAX) return;
         long oldest = changes.entrySet().stream()
@@ -223,7 +223,7 @@ public final class Bake {
 
     /** A tuning step counts only beside a write in progress, which would otherwise be rolled back for the step's harm. */
     private boolean isBaking(long now) {
-        boolean hasOpenWrite = changes.values().stream().anyMatch(Change::isOpen);
+        boolean hasOpenWrite = changes.values().stream().anyMatch(BakedChange::isOpen);
         return changes.values().stream()
                 .anyMatch(each -> !each.isOpen()
                         && now <= each.endStep() + 1
@@ -339,7 +339,7 @@ public final class Bake {
         verdicts.put(number, new BakeVerdict(BakeVerdict.Result.WORSE, detail));
     }
 
-    private Change judge(long number, Change write, TrafficLog log) {
+    private BakedChange judge(long number, BakedChange write, TrafficLog log) {
         verdicts.put(
                 number,
                 finding == null

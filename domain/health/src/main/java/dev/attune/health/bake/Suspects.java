@@ -17,28 +17,29 @@ record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsAreP
      * @param clearsEarlier whether a write after which the harm began within 30 seconds clears those that had run for two minutes by then
      * @param isWidespread whether several instances are harmed, which a write on one canary does not explain
      */
-    static Suspects select(Map<Long, Change> changes, long onset, boolean clearsEarlier, boolean isWidespread) {
-        Map<Long, Change> before = new LinkedHashMap<>(changes);
+    static Suspects select(Map<Long, BakedChange> changes, long onset, boolean clearsEarlier, boolean isWidespread) {
+        Map<Long, BakedChange> before = new LinkedHashMap<>(changes);
         before.values().removeIf(each -> each.step() > onset || onset >= each.endStep());
         List<Long> tuningSteps = before.entrySet().stream()
-                .filter(each -> each.getValue().kind() == Change.Kind.TUNING_STEP
+                .filter(each -> each.getValue().kind() == BakedChange.Kind.TUNING_STEP
                         && onset - each.getValue().step() <= PROMPT_STEPS)
                 .map(Map.Entry::getKey)
                 .toList();
 
         before.values().removeIf(each -> !each.isWrite());
         if (clearsEarlier && hasPrompt(before, onset)) {
-            long latest = before.values().stream().mapToLong(Change::step).max().orElseThrow();
+            long latest =
+                    before.values().stream().mapToLong(BakedChange::step).max().orElseThrow();
             before.values().removeIf(each -> !each.isOpen() && each.step() <= latest - HarmRule.LASTING_STEPS);
         }
         boolean hasOtherCause = !tuningSteps.isEmpty()
-                || before.values().stream().anyMatch(each -> each.kind() != Change.Kind.ON_CANARY);
-        if (isWidespread && hasOtherCause) before.values().removeIf(each -> each.kind() == Change.Kind.ON_CANARY);
+                || before.values().stream().anyMatch(each -> each.kind() != BakedChange.Kind.ON_CANARY);
+        if (isWidespread && hasOtherCause) before.values().removeIf(each -> each.kind() == BakedChange.Kind.ON_CANARY);
         return new Suspects(
                 List.copyOf(before.keySet()), tuningSteps, !tuningSteps.isEmpty() && !hasPrompt(before, onset));
     }
 
-    private static boolean hasPrompt(Map<Long, Change> writes, long onset) {
+    private static boolean hasPrompt(Map<Long, BakedChange> writes, long onset) {
         return writes.values().stream().anyMatch(each -> onset - each.step() <= PROMPT_STEPS);
     }
 }

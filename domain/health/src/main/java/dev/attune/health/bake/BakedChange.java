@@ -7,7 +7,7 @@ package dev.attune.health.bake;
  * @param endStep the end of its time; {@link Long#MAX_VALUE} while it is in progress
  * @param judged whether it needs no further verdict, unless it becomes a suspect
  */
-record Change(Kind kind, long step, long endStep, boolean judged) {
+record BakedChange(Kind kind, long step, long endStep, boolean judged) {
     enum Kind {
         /** Only one instance has it. */
         ON_CANARY,
@@ -28,7 +28,7 @@ record Change(Kind kind, long step, long endStep, boolean judged) {
         return isOpen() || kind == Kind.RELEASED;
     }
 
-    Change markJudged() {
-        return new Change(kind, step, endStep, true);
+    BakedChange markJudged() {
+        return new BakedChange(kind, step, endStep, true);
     }
 }

@@ -167,23 +167,26 @@ final class CanaryTurn {
     private void await(Predicate<RolloutRecord> overlapsStage, Predicate<Ticket> overlapsTicket) {
         Optional<RolloutRecord> stage =
                 listStages().stream().filter(overlapsStage).findFirst();
-        List<Ticket> ahead = earlier.stream()
-                .filter(each -> each.write().presence() != Presence.AWAY)
-                .filter(overlapsTicket)
-                .toList();
-        if (stage.isEmpty() && ahead.isEmpty()) return;
+        List<Ticket> overlapping = earlier.stream().filter(overlapsTicket).toList();
+        if (stage.isEmpty() && overlapping.isEmpty()) return;
         view.beforeWaiting();
         if (own == null) {
             join();
             throw view.outdated();
         }
-        Bytes awaited = ahead.isEmpty()
+        List<Ticket> ahead = overlapping.stream()
+                .filter(each -> each.write().presence() != Presence.AWAY)
+                .toList();
+        List<Ticket> watched = ahead.isEmpty() && stage.isEmpty() ? overlapping : ahead;
+        Bytes awaited = watched.isEmpty()
                 ? RolloutKeys.record(plan.environment(), stage.orElseThrow().number())
-                : ahead.get(ahead.size() - 1).key();
+                : watched.get(watched.size() - 1).key();
         // The scheduler has other changes to release, and tries again in a second.
         boolean isScheduled =
                 !order.change().isEmpty() && RequestIdentity.find().isEmpty();
         if (!isScheduled && parts.turns.awaitChange(view, awaited)) throw view.outdated();
+        // The writers that are away have had the rest of this attempt to come back.
+        if (stage.isEmpty() && ahead.isEmpty()) return;
         // An optimistic attempt would be repeated, and look like a retry.
         view.requireCurrent();
         if (own.write().presence() == Presence.ARRIVED) parts.queue.markPresence(view, own, Presence.AWAY);

@@ -46,7 +46,7 @@ final class WriteQueue {
     enum Presence {
         /** Its first request is still waiting. */
         ARRIVED,
-        /** That request has failed. The ticket delays nobody, or a client that changes its request for each retry would wait for itself forever. */
+        /** That request has failed. The ticket delays others but fails none, or a client that changes its request for each retry would wait for itself forever. */
         AWAY,
         /** It has repeated the request. */
         RETRYING

@@ -111,7 +111,7 @@ class WaitingWritesModelTest {
     }
 
     @Test
-    void writerThatHasNotRetried_delaysNobody_andCannotOverwriteALaterWrite() {
+    void writerThatHasNotRetried_blocksNobody_andCannotOverwriteALaterWrite() {
         set("ann", SHOP, 1).requireSuccess();
         requireWaiting(node.send("bob", "PUT", SHOP + "/keys/a?message=first", "2"));
         endStage(Judgement.PASSED);

@@ -1,5 +1,6 @@
 package dev.attune.rollout.agent;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
@@ -100,7 +101,7 @@ public final class Agent {
         Rollout rollout = rollouts.find(id);
         if (rollout != null
                 && rollout.record().phase() == Phase.PENDING
-                && rollout.record().plan().isPublished()) adoptRecentStops(id, rollout.record());
+                && rollout.record().kind() == RolloutKind.PUBLISHED_WRITE) adoptRecentStops(id, rollout.record());
         if (rollout == null) stops.remove(id);
         if (rollout == null) starts.remove(id);
         if (rollout == null) for (Subscription each : subscriptions.values()) each.conversations.remove(id);
@@ -198,7 +199,7 @@ public final class Agent {
                                         nowMillis,
                                         !failed
                                                 && rollout.record().phase() == Phase.PENDING
-                                                && rollout.record().plan().isPublished()));
+                                                && rollout.record().kind() == RolloutKind.PUBLISHED_WRITE));
         });
     }
 
@@ -368,7 +369,7 @@ public final class Agent {
     /** A start can fail just before the coordinator has marked its target as a newcomer. */
     private boolean becomesNewcomer(Rollout rollout, InstanceRef instance, InstanceProgress progress) {
         return awaitsFleet
-                && !rollout.record().plan().isPublished()
+                && rollout.record().kind() != RolloutKind.PUBLISHED_WRITE
                 && FleetRules.isUnproven(rollout.record(), progress)
                 && FleetTally.of(rollout).agreed().containsKey(instance.application());
     }

@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.CohortOrder;
@@ -104,7 +105,7 @@ final class CanaryReplacement {
     }
 
     private boolean coversEveryApplication() {
-        return input.rules().awaitsFleet() || plan.isOfWrite();
+        return input.rules().awaitsFleet() || record.kind() == RolloutKind.PROTECTED_WRITE;
     }
 
     private long findPlace(Map.Entry<InstanceRef, Target> target) {

@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.record.InstanceProgress;
@@ -72,7 +73,7 @@ final class Confirmation {
                 RolloutReasons.join(RolloutReasons.join(record.reason(), left), RolloutReasons.describeGaps(rollout));
         if (newcomers.areUnknown())
             why = RolloutReasons.join("instances that joined during the rollout could not be listed", why);
-        boolean futile = record.plan().onlyRestarts()
+        boolean futile = record.kind() == RolloutKind.RESTART
                 && record.plan().restarts().scope() == RestartScope.ALL
                 && rollout.targets().values().stream()
                         .noneMatch(each -> each.progress().restarted());

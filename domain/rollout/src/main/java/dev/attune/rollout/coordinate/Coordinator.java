@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -77,7 +78,7 @@ public final class Coordinator {
         Phase phase = record.phase();
         return switch (command.kind()) {
             case PAUSE -> {
-                if (record.plan().isProtectedWrite())
+                if (record.kind() == RolloutKind.PROTECTED_WRITE)
                     throw new AttuneException(
                             ErrorCode.FAILED_PRECONDITION,
                             "rollout " + record.number()
@@ -237,7 +238,7 @@ public final class Coordinator {
     }
 
     private static String describeFailedVerdict(RolloutRecord record, VerdictRecord verdict) {
-        return record.plan().isProtectedWrite()
+        return record.kind() == RolloutKind.PROTECTED_WRITE
                 ? verdict.reason() + ". If that is intended, repeat the write with --strategy checked"
                 : "judged: " + verdict.reason();
     }

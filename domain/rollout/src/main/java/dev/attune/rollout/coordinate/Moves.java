@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
@@ -16,7 +17,7 @@ final class Moves {
     /** Returns the move to a phase in which the files stay as they are. It succeeds only if no target has changed. */
     static Transition advance(Rollout rollout, Phase phase, long now) {
         // A write passes its warning on to its rollout.
-        String why = rollout.record().plan().isPublished() ? rollout.record().reason() : "";
+        String why = rollout.record().kind() == RolloutKind.PUBLISHED_WRITE ? rollout.record().reason() : "";
         return new Transition.Move(withTargetCount(rollout).movedTo(phase, why, now), List.of(), true);
     }
 
@@ -55,9 +56,9 @@ final class Moves {
     /** Returns the move that aborts a rollout, or rolls it back if an instance may have used the release. */
     static Transition back(Rollout rollout, StopCause cause, String why, long now) {
         RolloutRecord record = withTargetCount(rollout);
-        if (record.phase() == Phase.QUEUED || record.plan().onlyRestarts())
+        if (record.phase() == Phase.QUEUED || record.kind() == RolloutKind.RESTART)
             return new Transition.Move(record.movedTo(Phase.ABORTED, why, now), List.of(), false, cause);
-        boolean switched = record.phase() == Phase.DO_COMMIT || record.plan().isPublished();
+        boolean switched = record.phase() == Phase.DO_COMMIT || record.kind() == RolloutKind.PUBLISHED_WRITE;
         if (!switched && record.phase() != Phase.STAGE)
             return new Transition.Move(record.movedTo(Phase.ABORTING, why, now), List.of(), false, cause);
         List<PointerMove> pointers = new ArrayList<>();
@@ -88,7 +89,7 @@ final class Moves {
     }
 
     private static List<FileMove> listLocked(RolloutRecord record) {
-        return record.plan().onlyRestarts() ? List.of() : record.plan().files();
+        return record.kind().changesFiles() ? record.plan().files() : List.of();
     }
 
     private static RolloutRecord withTargetCount(Rollout rollout) {

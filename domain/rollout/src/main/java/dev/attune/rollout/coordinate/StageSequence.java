@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;
@@ -64,7 +65,7 @@ final class StageSequence {
         if (stage.judged() && canaries.stream().allMatch(InstanceProgress::abstains))
             return RolloutReasons.describeAbstentions(rollout)
                     .map(who -> leaveUndecided("no canary can test the release; " + who));
-        if (plan.isOfWrite()) return endForWrite(overdue);
+        if (record.kind() == RolloutKind.PROTECTED_WRITE) return endForWrite(overdue);
         Optional<String> untested = stage.judged() ? findUntested() : Optional.empty();
         if (untested.isPresent()) return untested.map(this::leaveUndecided);
         VerdictRecord verdict = input.verdict();

@@ -99,30 +99,19 @@ public record RolloutPlan(
         return new RolloutPlan(files, strategy, author, message, webhook, lostAfterMillis, change, other);
     }
 
-    /** Returns whether the rollout only restarts instances. It neither changes nor locks its files. */
-    public boolean onlyRestarts() {
-        return onlyRestarts(files, restarts);
+    public RolloutKind kind() {
+        if (onlyRestarts(files, restarts)) return RolloutKind.RESTART;
+        if (strategy instanceof Strategy.Checked checked && checked.direct())
+            return checked.published() ? RolloutKind.PUBLISHED_WRITE : RolloutKind.CHECKED_WRITE;
+        return strategy instanceof Strategy.Progressive staged && staged.undecided() == Strategy.Progressive.Undecided.PROCEED
+                ? RolloutKind.PROTECTED_WRITE
+                : RolloutKind.RELEASE;
     }
 
     private static boolean onlyRestarts(List<FileMove> files, RestartPlan restarts) {
         return restarts.scope() == RestartScope.PENDING
                 || (restarts.scope() == RestartScope.ALL
                         && files.get(0).before() == files.get(0).after());
-    }
-
-    /** Returns whether an ordinary write started the rollout; see {@link Strategy.Checked}. */
-    public boolean isDirect() {
-        return isProtectedWrite() || (strategy instanceof Strategy.Checked checked && checked.direct());
-    }
-
-    /** Returns whether the rollout is an ordinary write that goes through a canary. */
-    public boolean isProtectedWrite() {
-        return strategy instanceof Strategy.Progressive progressive && progressive.isOfWrite();
-    }
-
-    /** Returns whether the files were switched before the rollout was stored; see {@link Strategy.Checked}. */
-    public boolean isPublished() {
-        return strategy instanceof Strategy.Checked checked && checked.published();
     }
 
     private static void requireLength(String what, String text, int max) {

@@ -97,11 +97,6 @@ public sealed interface Strategy {
             Deadlines.requireMillis("undoMillis", 1, undoMillis);
         }
 
-        /** Returns whether this delivers the write of a protected environment. */
-        public boolean isOfWrite() {
-            return undecided == Undecided.PROCEED;
-        }
-
         /** Returns this strategy with another stage before the others. If there is no room, it replaces the first one. */
         public Progressive startingWith(Stage first) {
             List<Stage> all = Stream.concat(Stream.of(first), stages.stream().skip(stages.size() < STAGES_MAX ? 0 : 1))

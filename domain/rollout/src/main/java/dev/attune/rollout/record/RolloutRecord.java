@@ -1,5 +1,6 @@
 package dev.attune.rollout.record;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 
@@ -53,9 +54,13 @@ public record RolloutRecord(
         return at.phase();
     }
 
+    public RolloutKind kind() {
+        return plan.kind();
+    }
+
     /** Returns whether this is a successful ordinary write, which appears in no list of rollouts. */
     public boolean isCompletedWrite() {
-        return plan.isDirect() && phase() == Phase.COMMITTED;
+        return kind().isWrite() && phase() == Phase.COMMITTED;
     }
 
     public StepCause cause() {

@@ -1,5 +1,6 @@
 package dev.attune.rollout.rules;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -187,7 +188,7 @@ public final class FleetRules {
     /** Returns whether a directive of this rollout is only for processes that switched to the release; see {@link #NOT_SWITCHED}. */
     public static boolean needsSwitch(RolloutPlan plan, InstanceProgress progress, Directive directive) {
         return directive.kind() == Directive.Kind.COMMIT
-                && plan.isPublished()
+                && plan.kind() == RolloutKind.PUBLISHED_WRITE
                 && !plan.restarts().isRequested()
                 && progress.state() == InstanceState.OFFERED;
     }

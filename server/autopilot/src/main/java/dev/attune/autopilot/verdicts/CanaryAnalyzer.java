@@ -1,5 +1,6 @@
 package dev.attune.autopilot.verdicts;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.Problems;
@@ -170,7 +171,7 @@ public final class CanaryAnalyzer {
             StageWatch known = watches.get(name);
             if (known != null) return known;
         }
-        boolean isProtected = record.plan().isProtectedWrite() || name.endsWith(FIRST_STAGE);
+        boolean isProtected = record.kind() == RolloutKind.PROTECTED_WRITE || name.endsWith(FIRST_STAGE);
         StageWatch watch =
                 new StageWatch(dependencies.signals(), specs, times, () -> isProtected || guards.comparesRoutes());
         if (name.endsWith(FIRST_STAGE)) watch.protect();

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.verdicts;
 
+import dev.attune.rollout.plan.RolloutKind;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.rollouts.StageAssessment;
@@ -156,7 +157,7 @@ final class StageWatch {
             shown.add(one.stage().verdict(), json(scope, sides, one));
             reviews.put(scope, one);
         }
-        if (protects || record.plan().isProtectedWrite()) {
+        if (protects || record.kind() == RolloutKind.PROTECTED_WRITE) {
             VerdictRecord decided = protection.decide(record, sides, reviews, changedAtMillis, nowMillis);
             return new Finding(decided, evidence(record, decided.judgement(), decided.reason(), shown, nowMillis));
         }

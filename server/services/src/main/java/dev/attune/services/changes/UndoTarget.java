@@ -57,7 +57,7 @@ public record UndoTarget(
         if (ended && rollout.phase() != Phase.COMMITTED)
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");
         RolloutPlan plan = rollout.plan();
-        if (plan.onlyRestarts())
+        if (!plan.kind().changesFiles())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
 
         return new UndoTarget(

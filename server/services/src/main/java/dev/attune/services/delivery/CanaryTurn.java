@@ -1,5 +1,6 @@
 package dev.attune.services.delivery;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.RolloutLock;
@@ -134,7 +135,7 @@ final class CanaryTurn {
         if (stages == null)
             stages = RecentRollouts.list(view, plan.environment()).stream()
                     .filter(each ->
-                            each.plan().isProtectedWrite() && !each.phase().isEnd())
+                            each.kind() == RolloutKind.PROTECTED_WRITE && !each.phase().isEnd())
                     .toList();
         return stages;
     }

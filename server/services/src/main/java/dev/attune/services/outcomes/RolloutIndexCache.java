@@ -1,5 +1,6 @@
 package dev.attune.services.outcomes;
 
+import dev.attune.rollout.plan.RolloutKind;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.release.Reversal;
 import dev.attune.http.memory.Caches;
@@ -128,7 +129,7 @@ public final class RolloutIndexCache {
             RolloutRecord record = RolloutRecordCodec.decodeRecord(stored.value());
             // The parents of later releases do not show when a protected write became current, or that it did so as a
             // merged copy.
-            if (record.isCompletedWrite() && !record.plan().isProtectedWrite()) return;
+            if (record.isCompletedWrite() && record.kind() != RolloutKind.PROTECTED_WRITE) return;
             if (record.phase().isEnd()) {
                 endedFiles += record.plan().files().size();
                 for (FileMove each : record.plan().files())

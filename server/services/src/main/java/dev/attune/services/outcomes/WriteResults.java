@@ -40,7 +40,7 @@ public final class WriteResults {
                 rollout.times().phaseMillis(),
                 rollout.number(),
                 rollout.reason(),
-                outcome == Outcome.RELEASED && !rollout.plan().onlyRestarts() ? describe(reports) : "",
+                outcome == Outcome.RELEASED && rollout.kind().changesFiles() ? describe(reports) : "",
                 listApplications(reports));
     }
 

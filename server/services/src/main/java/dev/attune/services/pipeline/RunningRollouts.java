@@ -40,7 +40,7 @@ final class RunningRollouts {
         return view.get(RolloutKeys.record(environment, lock.rollout()))
                 .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()).plan())
                 .filter(plan -> plan.strategy() instanceof Strategy.Progressive
-                        || (urgent && !plan.isDirect())
+                        || (urgent && !plan.kind().isWrite())
                         || restarts(view, environment, lock))
                 .filter(plan -> store.supports(ClusterFeature.MERGED_WRITES));
     }

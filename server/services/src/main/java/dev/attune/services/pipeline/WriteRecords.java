@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
@@ -69,7 +70,7 @@ public final class WriteRecords {
     public static List<Operation> attachRollout(
             List<Operation> operations, RolloutRecord rollout, List<PlannedWrites.Move> moves) {
         RolloutPlan plan = rollout.plan();
-        List<Edit> edits = plan.onlyRestarts()
+        List<Edit> edits = plan.kind() == RolloutKind.RESTART
                 ? plan.files().stream()
                         .map(each -> new Edit(each.file(), Action.RESTART, 0, 0))
                         .toList()

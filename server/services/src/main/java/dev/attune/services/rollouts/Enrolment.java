@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.instance.FleetView;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.InstanceChange;
@@ -115,7 +116,7 @@ final class Enrolment {
     }
 
     private CompletableFuture<FleetView<List<Part<IdLists>>>> queryAffected(RolloutRecord record) {
-        Selection affected = record.plan().onlyRestarts()
+        Selection affected = record.kind() == RolloutKind.RESTART
                 ? Selection.of(
                         record.environment(),
                         record.plan().files().get(0).file().application())

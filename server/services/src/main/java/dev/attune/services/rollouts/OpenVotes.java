@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -50,10 +51,10 @@ public final class OpenVotes {
         if (pausesStages
                 && record.phase() == Phase.STAGE
                 && !record.paused()
-                && !record.plan().isProtectedWrite())
+                && record.kind() != RolloutKind.PROTECTED_WRITE)
             return Optional.of(record.withPaused(true, "the cluster was restored from a backup during this stage"));
         if (record.plan().strategy() instanceof Strategy.Immediate
-                || record.plan().isPublished()) return Optional.empty();
+                || record.kind() == RolloutKind.PUBLISHED_WRITE) return Optional.empty();
         return switch (record.phase()) {
             case QUEUED -> record.paused() ? Optional.empty() : Optional.of(record.withPaused(true, REASON));
             case PENDING, CAN_COMMIT ->

@@ -41,7 +41,7 @@ final class OverriddenInstances {
     /** Returns none if there is no other instance, because the stages would then wait for ever. */
     Set<InstanceRef> find(RolloutRecord rollout) {
         if (!(rollout.plan().strategy() instanceof Strategy.Progressive)
-                || rollout.plan().onlyRestarts()) return Set.of();
+                || !rollout.kind().changesFiles()) return Set.of();
         List<Coordinate> files =
                 rollout.plan().files().stream().map(FileMove::file).toList();
         Set<InstanceRef> overridden = new HashSet<>();

@@ -56,7 +56,7 @@ public final class RepeatedWrites {
 
     private static boolean wasRolledBack(StoreView view, FileMove move, long sinceMillis) {
         return RecentRollouts.list(view, move.file().environment()).stream()
-                .anyMatch(each -> each.plan().isDirect()
+                .anyMatch(each -> each.kind().isWrite()
                         && each.phase() == Phase.ROLLED_BACK
                         && each.times().phaseMillis() >= sinceMillis
                         && each.plan().files().contains(move));

@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 import static dev.attune.api.ApiValues.positiveOrNull;
 import static dev.attune.api.ApiValues.time;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.RolloutInstanceList;
@@ -84,7 +85,7 @@ public final class RolloutJson {
         String name = toName(plan.strategy());
         RestartPlan restarts = plan.restarts();
         var restart = restarts.isRequested()
-                ? new RolloutInfo.Restart(restarts.batch(), restarts.timeoutMillis() / 1000.0, plan.onlyRestarts())
+                ? new RolloutInfo.Restart(restarts.batch(), restarts.timeoutMillis() / 1000.0, plan.kind() == RolloutKind.RESTART)
                 : null;
         if (plan.strategy() instanceof Strategy.Atomic atomic)
             return new RolloutInfo.Plan(name, atomic.quorum().basisPoints() / 100.0, null, null, files, restart);

@@ -24,7 +24,7 @@ public final class RolloutLog {
 
     /** Logs the outcome of the write that a rollout has delivered, whether the coordinator or an urgent write has ended it. */
     static void logEnd(RolloutRecord ended) {
-        if (!ended.plan().isDirect()) return;
+        if (!ended.kind().isWrite()) return;
         String outcome =
                 switch (ended.phase()) {
                     case COMMITTED -> "applied";

@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
@@ -32,7 +33,7 @@ final class RolloutRetention {
     /** Adds a rollout of the environment, without retaining its list of files. */
     void add(RolloutRecord record) {
         if (record.phase().isEnd())
-            (record.isCompletedWrite() && !record.plan().isProtectedWrite() ? writes : ended)
+            (record.isCompletedWrite() && record.kind() != RolloutKind.PROTECTED_WRITE ? writes : ended)
                     .add(new EndedRollout(
                             record.environment(),
                             record.number(),

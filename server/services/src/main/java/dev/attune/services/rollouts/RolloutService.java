@@ -59,7 +59,7 @@ public final class RolloutService {
     RolloutRecord rollBack(
             Principal caller, String environment, long number, @Nullable String strategy, String message) {
         Rollout rollout = requireAllowed(caller, Verb.ROLLBACK, environment, number);
-        if (rollout.record().plan().onlyRestarts())
+        if (!rollout.record().kind().changesFiles())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
         if (rollout.record().phase() != Phase.COMMITTED)
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");

@@ -225,7 +225,7 @@ final class TransitionWriter {
 
     /** Returns whether this is a step of an ordinary write that goes well, which the logs omit. */
     private static boolean isRoutine(RolloutRecord next) {
-        return next.plan().isDirect() && !next.phase().isFailure();
+        return next.kind().isWrite() && !next.phase().isFailure();
     }
 
     private KeyspaceClient.Done mark(List<Operation.Txn> txns) {

@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.Pointer;
@@ -164,7 +165,7 @@ final class WriteEnding {
     }
 
     private RolloutRecord toReplaced(RolloutRecord running, String reason) {
-        boolean used = running.plan().isPublished()
+        boolean used = running.kind() == RolloutKind.PUBLISHED_WRITE
                 || running.phase() == Phase.STAGE
                 || running.phase() == Phase.DO_COMMIT
                 || running.phase() == Phase.ROLLING_BACK;

@@ -92,8 +92,7 @@ public final class WriteRollouts {
         return plan.findRunningRollouts().stream()
                 .filter(number -> view.get(RolloutKeys.record(plan.environment(), number))
                         .filter(each -> RolloutRecordCodec.decodeRecord(each.value())
-                                .plan()
-                                .isDirect())
+                                .kind().isWrite())
                         .isPresent())
                 .collect(Collectors.toSet());
     }

@@ -62,7 +62,7 @@ public final class SourceRollouts {
         if (loaded) return;
         loaded = true;
         for (RolloutRecord each : operations.list(environment).records()) {
-            if (each.phase().isEnd() || each.plan().onlyRestarts()) continue;
+            if (each.phase().isEnd() || !each.kind().changesFiles()) continue;
             running.put(each.number(), each);
             for (FileMove move : each.plan().files())
                 moves.computeIfAbsent(move.file(), file -> new TreeMap<>()).put(each.number(), move);

@@ -1,5 +1,6 @@
 package dev.attune.workflows.history;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.WriteRecord.Action;
@@ -67,7 +68,7 @@ public final class TracedWrite {
         return write.rollout() > 0
                 && view.get(RolloutKeys.record(environment, write.rollout()))
                         .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
-                        .filter(each -> each.plan().isProtectedWrite() && each.phase() != Phase.DO_COMMIT)
+                        .filter(each -> each.kind() == RolloutKind.PROTECTED_WRITE && each.phase() != Phase.DO_COMMIT)
                         .isPresent();
     }
 

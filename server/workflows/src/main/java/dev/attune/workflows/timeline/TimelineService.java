@@ -349,7 +349,7 @@ public final class TimelineService {
         }
 
         void rollout(RolloutRecord rollout) {
-            if (rollout.plan().onlyRestarts()) return;
+            if (!rollout.kind().changesFiles()) return;
             for (FileMove each : rollout.plan().files())
                 put(each.file(), each.after(), origin -> origin.ofRollout(rollout.number()));
         }

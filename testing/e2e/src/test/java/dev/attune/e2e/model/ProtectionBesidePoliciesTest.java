@@ -2,6 +2,7 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
@@ -134,7 +135,7 @@ class ProtectionBesidePoliciesTest {
         RolloutRecord step = node.rollouts.record(PROD, 1);
         assertThat(step.phase()).isEqualTo(Phase.ROLLED_BACK);
         assertThat(step.reason()).isEqualTo("it gave way to a write by ann");
-        assertThat(node.rollouts.record(PROD, 2).plan().isProtectedWrite()).isTrue();
+        assertThat(node.rollouts.record(PROD, 2).plan().kind()).isEqualTo(RolloutKind.PROTECTED_WRITE);
         assertThat(listServed(key)).filteredOn("3"::equals).hasSize(1);
         assertThat(listServed("pool")).doesNotContain("5");
     }

@@ -1,5 +1,6 @@
 package dev.attune.simulator.fleet;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -117,8 +118,7 @@ final class Author {
         long number = board.newest() + 1;
         boolean taken = free && chance.below(2) == 0;
         RolloutPlan plan = new RolloutPlan(files, strategy(taken), "ann", "", "", timeout(100, 800));
-        boolean voted = plan.strategy() instanceof Strategy.Atomic
-                || (plan.strategy() instanceof Strategy.Checked && !plan.isPublished());
+        boolean voted = plan.strategy() instanceof Strategy.Atomic || plan.kind() == RolloutKind.CHECKED_WRITE;
         if (voted && !fleet.options().harmless() && files.get(0).after() != 0 && chance.below(5) == 0)
             fleet.judge()
                     .outcomes()
@@ -169,7 +169,7 @@ final class Author {
             Board.Pointer pointer = board.pointer(each.file());
             if (!taken || pointer == null) continue;
             FilePointerState from = new FilePointerState(each.file(), each.before(), 0);
-            long stable = record.plan().isPublished() ? each.after() : each.before();
+            long stable = record.kind() == RolloutKind.PUBLISHED_WRITE ? each.after() : each.before();
             Transition.Part part = Leading.part(PointerMove.ofAll(from, stable, record.number()), pointer);
             compares.addAll(part.compares());
             writes.addAll(part.writes());

@@ -1,5 +1,6 @@
 package dev.attune.simulator.fleet;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.InstanceProgress;
@@ -78,7 +79,7 @@ final class OutcomeInvariants {
         if (next.phase() == Phase.STAGE && next.reason().contains("other canaries"))
             reach.mark(RolloutMarker.CANARY_REPLACED);
         if (next.phase() != Phase.COMMITTED || former.phase() != Phase.DO_COMMIT) return;
-        if (next.plan().isPublished()) reach.mark(RolloutMarker.COMMITTED_PUBLISHED);
+        if (next.kind() == RolloutKind.PUBLISHED_WRITE) reach.mark(RolloutMarker.COMMITTED_PUBLISHED);
         for (InstanceProgress each : targets) {
             long place = each.placement().place();
             if (each.dropped()) reach.mark(RolloutMarker.COMMITTED_WITHOUT_DROPPED);

@@ -1,5 +1,6 @@
 package dev.attune.simulator.fleet;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
@@ -188,7 +189,7 @@ final class RolloutChecker {
         RolloutRecord by = record(Math.max(former.rollout(), pointer.rollout()));
         boolean allowed = by.phase() == Phase.DO_COMMIT
                 || by.phase() == Phase.ROLLING_BACK
-                || (by.phase() == Phase.PENDING && by.plan().isPublished());
+                || (by.phase() == Phase.PENDING && by.kind() == RolloutKind.PUBLISHED_WRITE);
         if (!allowed)
             throw new BrokenInvariant(
                     Invariant.NO_EARLY_EFFECT,

@@ -1,5 +1,6 @@
 package dev.attune.simulator.fleet;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
@@ -59,7 +60,7 @@ final class RolloutInvariants {
         }
         boolean held = former.phase() == next.phase() && former.paused() != next.paused();
         boolean undone =
-                next.plan().isPublished() && former.phase() == Phase.PENDING && next.phase() == Phase.ROLLING_BACK;
+                next.kind() == RolloutKind.PUBLISHED_WRITE && former.phase() == Phase.PENDING && next.phase() == Phase.ROLLING_BACK;
         boolean legal =
                 held || undone || LEGAL.getOrDefault(former.phase(), Set.of()).contains(next.phase());
         if (!legal || next.step() != former.step() + 1)
@@ -116,7 +117,7 @@ final class RolloutInvariants {
         if (former.phase() == Phase.CAN_COMMIT && next.phase() == Phase.DO_COMMIT) requireNoRejection(next, counts);
         if (former.phase() == Phase.STAGE && next.paused() && next.reason().startsWith("no verdict"))
             reach.mark(RolloutMarker.PAUSED_WITHOUT_VERDICT);
-        if (next.plan().isProtectedWrite()) judgeProtected(next);
+        if (next.kind() == RolloutKind.PROTECTED_WRITE) judgeProtected(next);
         if (next.phase() == Phase.ROLLING_BACK) undone(former, next);
         if (next.phase() == Phase.ABORTING)
             reach.mark(

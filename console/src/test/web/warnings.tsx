@@ -43,6 +43,7 @@ test("a protected write waits for its turn, shows its canary, and says what that
   const rollout = { number: 7, step: 2, onInconclusive: "proceed" };
   const responses = [
     new Response(JSON.stringify(busy), { status: 429 }),
+    new Response(JSON.stringify({ ...busy, detail: "Wait." }), { status: 429, headers: { "Attune-Queued": "true" } }),
     new Response("{}", { status: 202, headers: { "Attune-Rollout": "prod/7" } }),
     new Response(JSON.stringify({ ...rollout, phase: "STAGE" })),
     new Response(JSON.stringify({ ...rollout, phase: "COMMITTED", ended: true, reason: "could not judge shop" })),
@@ -56,7 +57,7 @@ test("a protected write waits for its turn, shows its canary, and says what that
   await call("PUT", "/file");
 
   match(shown[1]!, /Waiting for the canary of an earlier write/);
-  match(shown[3]!, /Testing the write on a canary \(rollout 7\)/);
+  match(shown[4]!, /Testing the write on a canary \(rollout 7\)/);
   match(render(<ToastHost />), /could not judge shop/);
   doesNotMatch(render(<ToastHost />), /Testing the write/);
 });

@@ -11,6 +11,8 @@ export class Problem extends Error {
     readonly code: string,
     detail: string,
     readonly next = "",
+    /** Whether the write was not stored because it waits for its turn. */
+    readonly queued = false,
   ) {
     super(detail);
   }
@@ -73,7 +75,7 @@ export const writeWarnings = new Store<string[]>([]);
 /** What the write of a protected environment waits for: its turn, or the canary of its rollout. */
 export const writeProgress = new Store<"turn" | number | undefined>(undefined);
 
-/** Starts the message of a write that was not stored, because an earlier one is on its canary. */
+/** Nodes up to 07348159, which may serve a request during an upgrade, send this instead of `Attune-Queued`. */
 const WAITS_FOR_TURN = "An earlier write is being tested on a canary";
 
 function parseWarnings(header: string): string[] {
@@ -141,7 +143,7 @@ export async function call<T>(method: string, path: string, options: RequestOpti
       try {
         return await callOnce<T>(method, path, options);
       } catch (failure) {
-        if (!(failure instanceof Problem) || !failure.message.startsWith(WAITS_FOR_TURN)) throw failure;
+        if (!(failure instanceof Problem) || !failure.queued) throw failure;
         waited = true;
         writeProgress.set("turn");
       }
@@ -209,7 +211,10 @@ async function awaitOutcome(address: string): Promise<void> {
 /** @param lost the code of a lost connection */
 async function problem(answer: Response, lost: string): Promise<Problem> {
   const said = (await answer.json().catch(() => null)) as { code?: string; detail?: string; next?: string } | null;
-  if (said?.code && said.detail !== undefined) return new Problem(answer.status, said.code, said.detail, said.next);
+  if (said?.code && said.detail !== undefined) {
+    const queued = answer.headers.has("Attune-Queued") || said.detail.startsWith(WAITS_FOR_TURN);
+    return new Problem(answer.status, said.code, said.detail, said.next, queued);
+  }
   // A proxy answered. With these statuses, the node may have received the request.
   if (answer.status === 502 || answer.status === 504) return new Problem(answer.status, lost, answer.statusText);
   return new Problem(answer.status, answer.status >= 500 ? "UNREACHABLE" : "INTERNAL", answer.statusText);

@@ -1,5 +1,6 @@
 package dev.attune.http;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.warnings.CodedWarning;
 
 /** The headers that a route can declare for the OpenAPI document. */
@@ -25,6 +26,7 @@ public enum ApiHeader {
     DELIVERY("Attune-Delivery", false, "How many instances applied the write, if they voted on it."),
     VOTES("Attune-Votes", false, "How many instances accepted a checked write. 0 means that nobody checked it."),
     ROLLOUT("Attune-Rollout", false, "With status 202: ENV/NUMBER of the rollout that decides the write's outcome."),
+    QUEUED(ProtectedWrites.QUEUED_HEADER, false, "With status 429: the write waits for its turn. Retry at once."),
     CONTENT_DISPOSITION("Content-Disposition", false, "The suggested file name."),
     SET_COOKIE("Set-Cookie", false, "Sets or removes the session cookie."),
     RETRY_AFTER("Retry-After", false, "The seconds to wait before a retry."),

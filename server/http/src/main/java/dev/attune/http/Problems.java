@@ -28,6 +28,9 @@ public final class Problems {
                             "WWW-Authenticate",
                             CHALLENGE + ", error=\"invalid_token\", error_description=\"" + refused.getMessage()
                                     + "\"");
+        if (cause instanceof WriteQueuedException queued)
+            return reply(queued.code(), String.valueOf(queued.getMessage()))
+                    .header(ApiHeader.QUEUED.fieldName(), "true");
         if (cause instanceof AttuneException known) return reply(known.code(), String.valueOf(known.getMessage()));
         return reply(ErrorCode.INTERNAL, "The server failed; its log has the cause.");
     }

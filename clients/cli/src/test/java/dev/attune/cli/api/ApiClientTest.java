@@ -5,19 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers that begin well and do not end so. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -55,13 +60,37 @@ final class ApiClientTest {
     }
 
     private ApiClient client(int timeoutSeconds) {
+        return new ApiClient(connect(timeoutSeconds));
+    }
+
+    private Connection connect(int timeoutSeconds) {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        return new ApiClient(new Connection(List.of(address), null, "", null, Duration.ofSeconds(timeoutSeconds)));
+        return new Connection(List.of(address), null, "", null, Duration.ofSeconds(timeoutSeconds));
     }
 
     @Test
     void largeAnswer_arrivesWhole() {
         assertThat(client(20).bytes(ApiRequest.getBytes(ApiPath.of("large")))).isEqualTo(LARGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void queuedWrite_isRecognizedByItsHeader_orByTheMessageOfAnEarlierNode(boolean hasHeader) {
+        String detail = (hasHeader ? "Wait" : ProtectedWrites.WAITS) + " (rollout 1)";
+        List<String> messages = new CopyOnWriteArrayList<>();
+        server.createContext("/api/v1/queued", exchange -> {
+            if (hasHeader) exchange.getResponseHeaders().add(ProtectedWrites.QUEUED_HEADER, "true");
+            exchange.sendResponseHeaders(messages.isEmpty() ? 429 : 200, 0);
+            String problem =
+                    "{'type':'','title':'','status':429,'detail':'%s','code':'OVERLOADED','next':'','retry':''}";
+            exchange.getResponseBody()
+                    .write(problem.replace('\'', '"').formatted(detail).getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+
+        new ApiClient(connect(20), messages::add).call(ApiRequest.of("DELETE", ApiPath.of("queued")));
+
+        assertThat(messages).containsExactly("waiting: " + detail);
     }
 
     @Test

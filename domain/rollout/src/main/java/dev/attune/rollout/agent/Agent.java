@@ -1,9 +1,9 @@
 package dev.attune.rollout.agent;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;

@@ -1,7 +1,7 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.CohortOrder;
 import dev.attune.rollout.record.InstanceProgress;

@@ -1,8 +1,8 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;

@@ -1,11 +1,11 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;

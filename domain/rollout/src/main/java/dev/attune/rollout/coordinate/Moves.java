@@ -1,7 +1,7 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
@@ -17,7 +17,9 @@ final class Moves {
     /** Returns the move to a phase in which the files stay as they are. It succeeds only if no target has changed. */
     static Transition advance(Rollout rollout, Phase phase, long now) {
         // A write passes its warning on to its rollout.
-        String why = rollout.record().kind() == RolloutKind.PUBLISHED_WRITE ? rollout.record().reason() : "";
+        String why = rollout.record().kind() == RolloutKind.PUBLISHED_WRITE
+                ? rollout.record().reason()
+                : "";
         return new Transition.Move(withTargetCount(rollout).movedTo(phase, why, now), List.of(), true);
     }
 

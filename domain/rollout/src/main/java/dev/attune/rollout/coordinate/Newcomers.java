@@ -1,8 +1,8 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;
@@ -47,7 +47,8 @@ final class Newcomers {
         RolloutPlan plan = record.plan();
         return record.phase() == Phase.DO_COMMIT
                 && (plan.restarts().isRequested()
-                        || !(plan.kind() == RolloutKind.PUBLISHED_WRITE || plan.strategy() instanceof Strategy.Immediate));
+                        || !(plan.kind() == RolloutKind.PUBLISHED_WRITE
+                                || plan.strategy() instanceof Strategy.Immediate));
     }
 
     /** A rollout without stages or restarts is over in a moment, so it needs them only if their refusals count. */

@@ -8,6 +8,7 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.RolloutReasons;
@@ -97,7 +98,7 @@ final class StageSequence {
         if (isCanaryAway()) return Optional.empty();
         VerdictRecord verdict = input.verdict();
         if (verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED)
-            return Optional.of(enterNext(verdict.isUnjudged() ? verdict.reason() : ""));
+            return Optional.of(enterNext(verdict.cause() == VerdictCause.UNJUDGED ? verdict.reason() : ""));
         return overdue ? Optional.of(leaveUndecided("its guards gave no verdict in time")) : Optional.empty();
     }
 
@@ -111,7 +112,7 @@ final class StageSequence {
         return switch (plan.undecided()) {
             case PAUSE -> new Transition.Move(record.withPaused(true, why), List.of(), false);
             case UNDO -> Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
-            case PROCEED -> enterNext(VerdictRecord.describeUnjudged("the release", why));
+            case PROCEED -> enterNext(VerdictCause.UNJUDGED.encode("the release: " + why));
         };
     }
 

@@ -103,7 +103,8 @@ public record RolloutPlan(
         if (onlyRestarts(files, restarts)) return RolloutKind.RESTART;
         if (strategy instanceof Strategy.Checked checked && checked.direct())
             return checked.published() ? RolloutKind.PUBLISHED_WRITE : RolloutKind.CHECKED_WRITE;
-        return strategy instanceof Strategy.Progressive staged && staged.undecided() == Strategy.Progressive.Undecided.PROCEED
+        return strategy instanceof Strategy.Progressive staged
+                        && staged.undecided() == Strategy.Progressive.Undecided.PROCEED
                 ? RolloutKind.PROTECTED_WRITE
                 : RolloutKind.RELEASE;
     }

@@ -7,10 +7,6 @@ package dev.attune.rollout.record;
  * @param reason the evidence, in a sentence (R8)
  */
 public record VerdictRecord(long step, Judgement judgement, double score, String reason) {
-    private static final String UNEVALUATED = "the guards could not be evaluated: ";
-
-    private static final String UNJUDGED = "the canary could not judge ";
-
     /** The possible verdicts. Wire-stable: the ordinal is the wire number. */
     public enum Judgement {
         UNDECIDED,
@@ -27,24 +23,8 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
         if (reason.length() > RolloutRecord.REASON_MAX) reason = reason.substring(0, RolloutRecord.REASON_MAX);
     }
 
-    /** Returns the reason of an undecided verdict whose guards did not run to their end. */
-    public static String describeUnevaluated(String cause) {
-        return UNEVALUATED + cause;
-    }
-
-    /** Returns whether a stored reason is from {@link #describeUnevaluated}. */
-    public static boolean isUnevaluated(String reason) {
-        return reason.startsWith(UNEVALUATED);
-    }
-
-    /** Returns the reason with which a protected write passes a stage that proves little. */
-    public static String describeUnjudged(String subject, String cause) {
-        return UNJUDGED + subject + ": " + cause;
-    }
-
-    /** Returns whether the reason is from {@link #describeUnjudged}. */
-    public boolean isUnjudged() {
-        return reason.startsWith(UNJUDGED);
+    public VerdictCause cause() {
+        return VerdictCause.decode(reason);
     }
 
     /**

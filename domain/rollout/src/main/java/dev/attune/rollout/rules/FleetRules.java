@@ -1,8 +1,8 @@
 package dev.attune.rollout.rules;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceProgress;

@@ -1,6 +1,5 @@
 package dev.attune.autopilot.verdicts;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.Problems;
@@ -8,6 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;

@@ -9,6 +9,7 @@ import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.StageReview;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.ComparisonSide;
@@ -79,7 +80,8 @@ final class ProtectedStage {
                             "it was stopped on the canary " + canary + ": " + decision.reason());
                 }
                 case WAITING -> awaited = decision.reason();
-                case NOT_JUDGED -> gaps.add(VerdictRecord.describeUnjudged(scope.application(), decision.reason()));
+                case NOT_JUDGED ->
+                    gaps.add(VerdictCause.UNJUDGED.encode(scope.application() + ": " + decision.reason()));
                 case PASSED -> {}
             }
         }

@@ -1,6 +1,5 @@
 package dev.attune.autopilot.verdicts;
 
-import dev.attune.rollout.plan.RolloutKind;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.rollouts.StageAssessment;
@@ -26,9 +25,11 @@ import dev.attune.health.verdict.Verdict;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.ComparisonSide;
@@ -38,10 +39,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -63,8 +66,7 @@ final class StageWatch {
     private static final Comparator<StageReview> SEVERITY = Comparator.comparing(
                     (StageReview each) -> each.stage().verdict().rollsBack())
             .thenComparing(StageReview::concern)
-            .thenComparing(each -> each.stage().verdict())
-            .thenComparing(each -> VerdictRecord.isUnevaluated(each.stage().reason()));
+            .thenComparing(each -> each.stage().verdict());
 
     private final LeaderSignalStore signals;
     private final List<GuardSpec> guards;
@@ -73,6 +75,8 @@ final class StageWatch {
     private final ProtectedStage protection;
     private final FleetHistories histories;
     private final List<CodedWarning> warnings = new ArrayList<>();
+    // The applications whose verdict in this check is inconclusive because their query has timed out.
+    private final Set<SignalScope> unevaluated = new HashSet<>();
     private final GuardCharts charts = new GuardCharts();
     private final Map<String, Double> earlier = new HashMap<>();
     private final Map<String, Double> inStage = new HashMap<>();
@@ -144,6 +148,7 @@ final class StageWatch {
 
     private Finding judge(RolloutRecord record, ComparisonGroups sides, long minimumMillis, long nowMillis) {
         warnings.clear();
+        unevaluated.clear();
         Map<SignalScope, StageReview> reviews = new TreeMap<>();
         EvidenceCollector shown = new EvidenceCollector();
         for (SignalScope scope : sides.byScope().keySet()) {
@@ -161,16 +166,21 @@ final class StageWatch {
             VerdictRecord decided = protection.decide(record, sides, reviews, changedAtMillis, nowMillis);
             return new Finding(decided, evidence(record, decided.judgement(), decided.reason(), shown, nowMillis));
         }
-        StageReview review = reviews.values().stream()
-                .max(SEVERITY)
+        Optional<SignalScope> worstScope = reviews.keySet().stream()
+                .max(Comparator.comparing(reviews::get, SEVERITY).thenComparing(unevaluated::contains));
+        StageReview review = worstScope
+                .map(reviews::get)
                 .orElse(StageReview.of(
                         new StageVerdict(Verdict.INCONCLUSIVE, "nobody has the release in this stage", List.of())));
         StageVerdict worst = review.stage();
-        if (changedAtMillis > nowMillis && worst.verdict() == Verdict.INCONCLUSIVE)
+        boolean isStale = changedAtMillis > nowMillis && worst.verdict() == Verdict.INCONCLUSIVE;
+        boolean isUnevaluated =
+                !isStale && worstScope.filter(unevaluated::contains).isPresent();
+        if (isStale)
             worst = new StageVerdict(
                     worst.verdict(), "the metrics still show the release that was rolled back", worst.tiles());
         Judgement judgement = judgement(worst.verdict());
-        String reason = judgement == Judgement.UNDECIDED && !VerdictRecord.isUnevaluated(worst.reason())
+        String reason = judgement == Judgement.UNDECIDED && !isUnevaluated
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + mentionProbes(worst.reason())
                 : worst.reason();
         VerdictRecord verdict =
@@ -332,9 +342,10 @@ final class StageWatch {
         } catch (AttuneException e) {
             if (!QueryTimeout.needsBackoff(e)) throw e;
             retryMillis = nowMillis + QueryTimeout.BACKOFF_MILLIS;
-            timeoutReason = VerdictRecord.describeUnevaluated(QueryTimeout.describeForGuards(e));
+            timeoutReason = VerdictCause.UNEVALUATED.encode(QueryTimeout.describeForGuards(e));
         }
         StageVerdict known = withoutMetrics.get();
+        if (known.verdict().compareTo(Verdict.INCONCLUSIVE) <= 0) unevaluated.add(scope);
         return StageReview.of(new StageVerdict(Verdict.INCONCLUSIVE, timeoutReason, List.of())
                 .atLeast(known.verdict(), known.reason()));
     }

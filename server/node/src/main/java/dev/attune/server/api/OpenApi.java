@@ -114,7 +114,7 @@ public final class OpenApi {
 
     private static ObjectNode addFailure(ObjectNode responses, String name) {
         ObjectNode response = responses.withObjectProperty(name).put("description", "The request failed.");
-        addHeaders(response, List.of(ApiHeader.RETRY_AFTER, ApiHeader.WWW_AUTHENTICATE));
+        addHeaders(response, List.of(ApiHeader.RETRY_AFTER, ApiHeader.QUEUED, ApiHeader.WWW_AUTHENTICATE));
         return response;
     }
 

@@ -143,8 +143,9 @@ final class ChangeReleases {
         // A canary rule cannot follow a rollout policy, so the gate must refuse it.
         Clearance clearance = held.change().editsCanary() ? Clearance.APPROVED : Clearance.FULL;
         if (reason == null) return new Batch(edits, draft(held.change(), who), clearance);
-        String message =
-                reason.isBlank() ? "" : reason + " (change " + held.change().id() + ")";
+        String message = reason.isBlank()
+                ? ""
+                : reason + ChangeSuffix.encode(held.change().id());
         ReleaseMetadata metadata = new ReleaseMetadata(who, message, clock.millis(), ReleaseMetadata.ANY_BASE);
         return new Batch(edits, metadata.withExemptions(Set.of(Exemption.EMERGENCY)), Clearance.ROLLOUT);
     }
@@ -245,7 +246,7 @@ final class ChangeReleases {
     }
 
     private ReleaseMetadata draft(Change change, String who) {
-        String message = change.message() + " (change " + change.id() + ")";
+        String message = change.message() + ChangeSuffix.encode(change.id());
         ReleaseMetadata metadata = new ReleaseMetadata(who, message, clock.millis(), ReleaseMetadata.ANY_BASE);
         return change.edits().stream().allMatch(ChangeEdit::rollback) ? metadata.asRollback() : metadata;
     }

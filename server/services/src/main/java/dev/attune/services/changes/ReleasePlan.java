@@ -133,7 +133,7 @@ record ReleasePlan(
     static RolloutRequest toRequest(Change change, StartRolloutRequest body) {
         if (body.files() != null) throw FileRequests.invalid("files: given (expected: none, the change has them)");
         String message = requireNonNullElse(body.message(), change.message());
-        return new RolloutRequestReader(body).toRequest(message + " (change " + change.id() + ")");
+        return new RolloutRequestReader(body).toRequest(message + ChangeSuffix.encode(change.id()));
     }
 
     /** Schedules a change that has just become approved for the requested time, or notes why it is not scheduled. */

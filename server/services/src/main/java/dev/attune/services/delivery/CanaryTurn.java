@@ -1,15 +1,16 @@
 package dev.attune.services.delivery;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.http.RequestIdentity;
+import dev.attune.http.WriteQueuedException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Digests;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
@@ -134,8 +135,8 @@ final class CanaryTurn {
     private List<RolloutRecord> listStages() {
         if (stages == null)
             stages = RecentRollouts.list(view, plan.environment()).stream()
-                    .filter(each ->
-                            each.kind() == RolloutKind.PROTECTED_WRITE && !each.phase().isEnd())
+                    .filter(each -> each.kind() == RolloutKind.PROTECTED_WRITE
+                            && !each.phase().isEnd())
                     .toList();
         return stages;
     }
@@ -191,7 +192,7 @@ final class CanaryTurn {
         // An optimistic attempt would be repeated, and look like a retry.
         view.requireCurrent();
         if (own.write().presence() == Presence.ARRIVED) parts.queue.markPresence(view, own, Presence.AWAY);
-        throw new AttuneException(ErrorCode.OVERLOADED, describeWait(stage, ahead));
+        throw new WriteQueuedException(describeWait(stage, ahead));
     }
 
     private void join() {

@@ -1,6 +1,5 @@
 package dev.attune.services.outcomes;
 
-import dev.attune.rollout.plan.RolloutKind;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.release.Reversal;
 import dev.attune.http.memory.Caches;
@@ -10,6 +9,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;

@@ -1,6 +1,5 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
@@ -15,6 +14,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.RolloutId;
 import dev.attune.rollout.record.RolloutRecord;

@@ -1,11 +1,11 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.instance.FleetView;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.InstanceChange;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;

@@ -1,10 +1,10 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
@@ -53,8 +53,8 @@ public final class OpenVotes {
                 && !record.paused()
                 && record.kind() != RolloutKind.PROTECTED_WRITE)
             return Optional.of(record.withPaused(true, "the cluster was restored from a backup during this stage"));
-        if (record.plan().strategy() instanceof Strategy.Immediate
-                || record.kind() == RolloutKind.PUBLISHED_WRITE) return Optional.empty();
+        if (record.plan().strategy() instanceof Strategy.Immediate || record.kind() == RolloutKind.PUBLISHED_WRITE)
+            return Optional.empty();
         return switch (record.phase()) {
             case QUEUED -> record.paused() ? Optional.empty() : Optional.of(record.withPaused(true, REASON));
             case PENDING, CAN_COMMIT ->

@@ -4,7 +4,6 @@ import static dev.attune.api.ApiValues.emptyToNull;
 import static dev.attune.api.ApiValues.positiveOrNull;
 import static dev.attune.api.ApiValues.time;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.RolloutInstanceList;
@@ -12,6 +11,7 @@ import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.http.memory.Reservation;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -20,7 +20,7 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.record.VerdictCause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +85,8 @@ public final class RolloutJson {
         String name = toName(plan.strategy());
         RestartPlan restarts = plan.restarts();
         var restart = restarts.isRequested()
-                ? new RolloutInfo.Restart(restarts.batch(), restarts.timeoutMillis() / 1000.0, plan.kind() == RolloutKind.RESTART)
+                ? new RolloutInfo.Restart(
+                        restarts.batch(), restarts.timeoutMillis() / 1000.0, plan.kind() == RolloutKind.RESTART)
                 : null;
         if (plan.strategy() instanceof Strategy.Atomic atomic)
             return new RolloutInfo.Plan(name, atomic.quorum().basisPoints() / 100.0, null, null, files, restart);
@@ -147,7 +148,7 @@ public final class RolloutJson {
         return assessments.stream()
                 .filter(each -> each.step() == record.step() && !record.paused())
                 .map(StageAssessment::reason)
-                .filter(VerdictRecord::isUnevaluated)
+                .filter(each -> VerdictCause.decode(each) == VerdictCause.UNEVALUATED)
                 .findFirst()
                 .orElse(record.reason());
     }

@@ -1,7 +1,7 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.Pointer;
@@ -13,6 +12,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;

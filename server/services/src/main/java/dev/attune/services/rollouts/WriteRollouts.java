@@ -92,7 +92,8 @@ public final class WriteRollouts {
         return plan.findRunningRollouts().stream()
                 .filter(number -> view.get(RolloutKeys.record(plan.environment(), number))
                         .filter(each -> RolloutRecordCodec.decodeRecord(each.value())
-                                .kind().isWrite())
+                                .kind()
+                                .isWrite())
                         .isPresent())
                 .collect(Collectors.toSet());
     }

@@ -14,6 +14,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A stage whose guards cannot be evaluated says so to clients that wait, and to the doctor. */
 class UnevaluatedGuardsTest {
-    private static final String REASON = VerdictRecord.describeUnevaluated("too slow");
+    private static final String REASON = VerdictCause.UNEVALUATED.encode("too slow");
 
     private final RolloutPlan plan = new RolloutPlan(
             List.of(new FileMove(new Coordinate("prod", "orders", "default", "a.yaml"), 1, 2)),

@@ -13,6 +13,7 @@ import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * and emergency releases have rules of their own. Not thread-safe; blocks.
  */
 final class ManualEdits {
-    private static final Pattern CHANGE_SUFFIX = Pattern.compile(" \\(change [A-Za-z0-9]{1,32}\\)$");
     private static final int RELEASES_MAX = 1_000;
     private static final long BYTES_MAX = 16 << 20;
     private static final int NAMED_KEYS_MAX = 5;
@@ -92,10 +91,10 @@ final class ManualEdits {
 
     /** A record has no submission if the source has adopted the file as it was, or if an earlier version wrote it. */
     private static boolean isFromSource(Release release, ManagedFile.@Nullable Submission last, KeyValue record) {
+        Optional<String> change = ChangeSuffix.decode(release.message());
         return last == null
-                ? release.revision() <= record.modRevision()
-                        || CHANGE_SUFFIX.matcher(release.message()).find()
-                : release.number() <= last.applied() || release.message().endsWith(" (change " + last.change() + ")");
+                ? release.revision() <= record.modRevision() || change.isPresent()
+                : release.number() <= last.applied() || change.equals(Optional.of(last.change()));
     }
 
     /** Returns the release whose content a rollback has restored, or else the one before the rollback. */

@@ -12,6 +12,7 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.audit.AuditScanner;
+import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.keyspace.StoreView;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +80,7 @@ record AuditedWrite(
                 commit.revision(),
                 write.timeMillis(),
                 main.who(),
-                write.message().replace(" (change " + change + ")", ""),
+                write.message().replace(ChangeSuffix.encode(change), ""),
                 change,
                 write.rollout(),
                 find(records, "file.emergency").isPresent(),

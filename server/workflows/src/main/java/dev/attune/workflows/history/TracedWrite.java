@@ -1,6 +1,5 @@
 package dev.attune.workflows.history;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.WriteRecord.Action;
@@ -11,6 +10,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecordCodec;

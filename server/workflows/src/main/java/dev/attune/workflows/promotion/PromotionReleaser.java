@@ -6,7 +6,6 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
-import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -14,6 +13,7 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.http.WriteQueuedException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -196,8 +196,7 @@ final class PromotionReleaser {
                     .number();
             return Delivered.atOnce(plan.toResponse("rollout-started", id, rollout, withdrawn));
         } catch (AttuneException e) {
-            // Clients keep waiting only if the message begins with these words.
-            if (String.valueOf(e.getMessage()).startsWith(ProtectedWrites.WAITS)) throw e;
+            if (e instanceof WriteQueuedException) throw e;
             throw new AttuneException(e.code(), "The promotion is stored as change " + id + ". " + e.getMessage(), e);
         }
     }

@@ -10,6 +10,7 @@ import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -25,15 +26,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Collects who wrote the releases that a promotion copies. Not thread-safe; blocks. */
 final class ReleaseAuthors {
-    /** Ends the message of a release that a change has made. */
-    static final Pattern CHANGE_SUFFIX = Pattern.compile(" \\(change ([A-Za-z0-9]{1,32})\\)$");
-
     private static final int RECENT_RELEASES = 50;
     // For the older releases of all files together. Each counts with at least 1 KiB.
     private static final long OLDER_BYTES_MAX = 32 << 20;
@@ -95,10 +91,10 @@ final class ReleaseAuthors {
 
     /** The release of a change names the person who released it, so the authors of the change count instead. */
     void add(Coordinate file, Release release) {
-        Matcher suffix = CHANGE_SUFFIX.matcher(release.message());
-        if (suffix.find() && readChanges.add(suffix.group(1)))
-            store.one(Change.key(file.environment(), suffix.group(1)), ReadLevel.STALE)
-                    .ifPresent(stored -> index(file.environment(), Change.decode(stored.value())));
+        ChangeSuffix.decode(release.message())
+                .filter(readChanges::add)
+                .flatMap(id -> store.one(Change.key(file.environment(), id), ReadLevel.STALE))
+                .ifPresent(stored -> index(file.environment(), Change.decode(stored.value())));
         names.addAll(authorsByRelease.getOrDefault(file + " " + release.number(), List.of(release.author())));
         names.addAll(CommitAuthors.find(release.message()));
     }

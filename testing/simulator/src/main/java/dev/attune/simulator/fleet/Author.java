@@ -1,6 +1,5 @@
 package dev.attune.simulator.fleet;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -15,6 +14,7 @@ import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;

@@ -1,8 +1,8 @@
 package dev.attune.simulator.fleet;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;

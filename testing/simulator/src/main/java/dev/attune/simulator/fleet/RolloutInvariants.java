@@ -1,9 +1,9 @@
 package dev.attune.simulator.fleet;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
@@ -59,8 +59,9 @@ final class RolloutInvariants {
             return;
         }
         boolean held = former.phase() == next.phase() && former.paused() != next.paused();
-        boolean undone =
-                next.kind() == RolloutKind.PUBLISHED_WRITE && former.phase() == Phase.PENDING && next.phase() == Phase.ROLLING_BACK;
+        boolean undone = next.kind() == RolloutKind.PUBLISHED_WRITE
+                && former.phase() == Phase.PENDING
+                && next.phase() == Phase.ROLLING_BACK;
         boolean legal =
                 held || undone || LEGAL.getOrDefault(former.phase(), Set.of()).contains(next.phase());
         if (!legal || next.step() != former.step() + 1)

@@ -24,6 +24,8 @@ final class MessageTranslationTest {
             "api",
             "config",
             "rollout",
+            "signals",
+            "health",
             "tuning",
             "services",
             "workflows",

@@ -244,13 +244,13 @@ public final class TrafficLog {
     }
 
     /** Returns whether a request has ended in the last minute. */
-    public boolean hasRecentRequests() {
+    boolean hasRecentRequests() {
         return points.stream()
                 .anyMatch(each -> each.step >= step - MINUTE_STEPS && each.succeeded + each.failed + each.other > 0);
     }
 
     /** Sets the timers that an application without requests reports instead. */
-    public void noteOtherTimers(List<String> names) {
+    void noteOtherTimers(List<String> names) {
         otherTimers = List.copyOf(names.subList(0, Math.min(TIMERS_NAMED, names.size())));
     }
 

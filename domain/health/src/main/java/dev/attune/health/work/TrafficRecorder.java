@@ -3,10 +3,12 @@ package dev.attune.health.work;
 import dev.attune.model.signal.Measurement;
 import dev.attune.signals.series.RequestListener;
 import dev.attune.signals.series.RequestMetric;
+import dev.attune.signals.series.SentMetrics;
 import dev.attune.signals.series.SeriesId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,15 @@ public final class TrafficRecorder implements RequestListener {
     @Override
     public void noteLoss() {
         log.noteLoss();
+    }
+
+    /** Notes which of the application's timers no convention reads, while it reports no requests. */
+    public void noteTimers(Supplier<SentMetrics> sent) {
+        if (log.hasRecentRequests()) return;
+        log.noteOtherTimers(sent.get().listTimers().stream()
+                .filter(name -> conventions.keySet().stream()
+                        .noneMatch(each -> each.name().equals(name)))
+                .toList());
     }
 
     /** Reads an instance's readiness and work in progress from one of its reports. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Gives each scenario to the canary's judge and to the bake time. Both must see harm and pass the rest, unless {@link #DIFFERENCES} says why not. */
 final class BothJudgesTest {
+    private static final int KEPT_RUNS = Integer.getInteger("attune.runs", 30);
     private static final String ALL = "";
     private static final String PAY = "POST /orders";
     private static final String ITEM = "GET /items/{id}";
@@ -195,6 +197,33 @@ final class BothJudgesTest {
     void canaryWhoseCallersMove_isSparedOnlyIfItIsKnownToBeReady(Gauges gauges) {
         assertThat(runStage(CALLERS_MOVE, gauges).result)
                 .isEqualTo(gauges == Gauges.OF_THE_STARTER ? Result.NOT_JUDGED : Result.HARM);
+    }
+
+    @Tag("full")
+    @Test
+    void callersWithFourKeptConnections_rollNoWriteBack_ifTheGaugesAreReported() {
+        assertThat(countRollbacksAmongKeptConnections(Gauges.NONE)).isGreaterThan(KEPT_RUNS / 10);
+        assertThat(countRollbacksAmongKeptConnections(Gauges.OF_THE_STARTER)).isZero();
+    }
+
+    /** Each connection has two requests a second, and moves to a random one of four instances after 100 of them. */
+    private static long countRollbacksAmongKeptConnections(Gauges gauges) {
+        return IntStream.range(0, KEPT_RUNS)
+                .filter(seed -> {
+                    var moving = of(
+                            "",
+                            x -> x.multiplyLoad(IntStream.range(0, 4)
+                                    .filter(connection -> new SplittableRandom(1_000_000L * seed
+                                                            + 1_000 * connection
+                                                            + Math.floorDiv(x.time + 13 * connection, 50))
+                                                    .split()
+                                                    .nextInt(4)
+                                            == x.instance)
+                                    .count()));
+                    var shop = new SimulatedShop(moving, new SimulatedShop.Size(4, 2, 0), new SplittableRandom(seed));
+                    return shop.with(gauges).runProtected().result() == CanaryJudge.Result.FAILED;
+                })
+                .count();
     }
 
     @Test

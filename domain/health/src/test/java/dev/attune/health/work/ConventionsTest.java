@@ -108,7 +108,8 @@ final class ConventionsTest {
             send("cache_load_seconds", id, Map.of("cache", "prices"), 1, 0.02);
             send("shop_requests_seconds", id, Map.of("status", "200"), 100, 0.02);
             log.noteReport(id);
-            log.noteOtherTimers(store.metricNames(now()).listTimers());
+            send("http_server_requests_seconds", id, Map.of("status", "200", "uri", "/healthz"), 1, 0.02);
+            recorder.noteTimers(() -> store.metricNames(now()));
         };
 
         assertThat(runBake(others, others))

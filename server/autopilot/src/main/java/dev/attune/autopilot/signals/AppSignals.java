@@ -207,8 +207,7 @@ final class AppSignals {
         logs.take(nowMillis, each -> store.offer(name, each, nowMillis));
         if (interests.expire(nowMillis)) applyInterests();
         store.measure(nowMillis);
-        if (!traffic.hasRecentRequests())
-            traffic.noteOtherTimers(store.metricNames(nowMillis).listTimers());
+        recorder.noteTimers(() -> store.metricNames(nowMillis));
         droppedMetrics = store.listDroppedMetrics(nowMillis - DROPPED_MILLIS);
         canaryErrors.expire(nowMillis);
         unconnected.entrySet().removeIf(each -> {

@@ -83,6 +83,8 @@ public final class SpringMeters {
         acquire.report(report);
         usage.report(report);
         report.gauge("hikaricp_connections_active", POOL, starved ? poolSize : 2);
+        report.gauge("attune_instance_ready", NONE, 1);
+        report.gauge("attune_requests_in_progress", NONE, 1);
         report.gauge("adapter_hikari_max", POOL, poolSize);
         report.counter("adapter_tomcat_requests_total", NONE, served);
         report.counter("adapter_executor_completed_total", NONE, served);

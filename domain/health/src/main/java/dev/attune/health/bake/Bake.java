@@ -45,6 +45,8 @@ public final class Bake {
     private long repairStep = NEVER;
     private boolean repairHasHelped;
     private boolean repairWasOfCanary;
+    // The reference already shows the effect of earlier writes.
+    private long comparableFromStep = Long.MIN_VALUE;
     private long checkedStep;
 
     /** What the environment does about harm. */
@@ -129,8 +131,9 @@ public final class Bake {
     /** A long rollout, or one write after another, must not keep a reference for ever, or one without history. */
     private void refreshReference(TrafficLog log, long step) {
         boolean isPoor = reference.isTooShort() || !reference.knowsLatest();
-        if (finding == null && step - reference.step() > (isPoor ? 0 : TrafficLog.HOUR_STEPS))
-            reference = readReference(log, step);
+        if (finding != null || step - reference.step() <= (isPoor ? 0 : TrafficLog.HOUR_STEPS)) return;
+        if (reference.isTooShort()) comparableFromStep = step;
+        reference = readReference(log, step);
     }
 
     /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
@@ -155,6 +158,7 @@ public final class Bake {
     /** Ends the time of a write that has been undone. It is no suspect for later harm. */
     public void withdraw(long write) {
         BakedChange undone = changes.remove(write);
+        writesBehindSteps = writesBehindSteps.stream().filter(each -> each != write).toList();
         if (undone != null && !undone.judged())
             verdicts.put(write, BakeVerdict.notJudged("it was undone before its bake time ended"));
     }
@@ -340,16 +344,16 @@ public final class Bake {
     }
 
     private BakedChange judge(long number, BakedChange write, TrafficLog log) {
-        verdicts.put(
-                number,
-                finding == null
-                        ? new QuietResult(
-                                        reference,
-                                        log.readSince(Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep)),
-                                        log)
-                                .decide()
-                        : BakeVerdict.notJudged("the application was already worse"));
+        verdicts.put(number, decideResult(write, log));
         return write.markJudged();
+    }
+
+    private BakeVerdict decideResult(BakedChange write, TrafficLog log) {
+        if (finding != null) return BakeVerdict.notJudged("the application was already worse");
+        if (reference.isTooShort() || write.step() < comparableFromStep)
+            return BakeVerdict.notJudged("too little history before the write, as after a change of leader");
+        long first = Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep);
+        return new QuietResult(reference, log.readSince(first), log).decide();
     }
 
     /** Returns what the writes are compared with, for the next leader. */

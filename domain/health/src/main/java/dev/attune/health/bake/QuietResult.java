@@ -46,8 +46,6 @@ final class QuietResult {
     /** Returns what is missing to compare the requests. */
     private Optional<String> findGap() {
         Work now = after.total();
-        if (reference.isTooShort())
-            return Optional.of("too little history before the write, as after a change of leader");
         if (after.incomplete() || usual.incomplete())
             return Optional.of("series were dropped, because the leader's memory for metrics is full");
         if (!end.isHeard()) return Optional.of("the application has stopped reporting");

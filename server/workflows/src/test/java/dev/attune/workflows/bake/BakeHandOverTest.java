@@ -135,6 +135,18 @@ final class BakeHandOverTest {
     }
 
     @Test
+    void earlyWrite_isNotComparedWithItsOwnHarm_whenALaterOneRenewsTheReference() {
+        leader.changeLeader();
+        leader.pass(30);
+        long slow = leader.set(ADA, "seconds", "1");
+        leader.pass(200);
+        leader.set(BO, "other", "2");
+        leader.pass(130);
+
+        assertThat(leader.readResults(slow)).singleElement().asString().contains("not-judged: too little history");
+    }
+
+    @Test
     void deploymentBeforeTheChange_stillPreventsTheUndo() {
         leader.protect();
         leader.deployment = Optional.of("version 2 is deployed");

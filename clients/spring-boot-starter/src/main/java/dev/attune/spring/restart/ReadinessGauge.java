@@ -8,13 +8,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.Ordered;
 
 /**
@@ -24,7 +25,7 @@ import org.springframework.core.Ordered;
  * <p>A report never waits for the health indicators: it has the result of the check that the previous report started. Only one check runs at
  * a time. Thread-safe.
  */
-public final class ReadinessGauge implements SignalSource, ApplicationListener<ApplicationEvent>, Ordered {
+public final class ReadinessGauge implements SignalSource, SmartApplicationListener {
     private static final String NAME = "attune_instance_ready";
 
     private final ApplicationContext context;
@@ -49,6 +50,13 @@ public final class ReadinessGauge implements SignalSource, ApplicationListener<A
     @Override
     public int getOrder() {
         return Ordered.HIGHEST_PRECEDENCE;
+    }
+
+    /** A listener of all events would count as code that may react to any key. */
+    @Override
+    public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+        return Stream.of(ApplicationReadyEvent.class, ContextClosedEvent.class, AvailabilityChangeEvent.class)
+                .anyMatch(each -> each.isAssignableFrom(type));
     }
 
     @Override

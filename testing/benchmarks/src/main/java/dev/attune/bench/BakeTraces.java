@@ -3,11 +3,11 @@ package dev.attune.bench;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.Harm;
-import dev.attune.health.work.Outcome;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkOutcome;
 import dev.attune.signals.series.Steps;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ public final class BakeTraces implements Callable<Integer> {
     private static Trial failAllRequests(RecordedTrace trace, TrafficLog references) {
         Trial trial = new Trial(references);
         TrafficLog log = new TrafficLog(Steps.DEFAULT, references.step());
-        do trace.feed(log, each -> Work.of(Outcome.FAILED, each.all(), 0));
+        do trace.feed(log, each -> Work.of(WorkOutcome.FAILED, each.all(), 0));
         while (!trial.check(log));
         return trial;
     }

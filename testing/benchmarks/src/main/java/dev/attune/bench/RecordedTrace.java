@@ -1,8 +1,8 @@
 package dev.attune.bench;
 
-import dev.attune.health.work.Outcome;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkOutcome;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +31,8 @@ final class RecordedTrace {
 
     /** One line of a trace: equal requests, each with this duration. */
     record Requests(String route, String status, double seconds, double count) {
-        Outcome toOutcome() {
-            return status.equals("499") ? Outcome.ABANDONED : Outcome.ofHttpStatus(status);
+        WorkOutcome toOutcome() {
+            return status.equals("499") ? WorkOutcome.ABANDONED : WorkOutcome.ofHttpStatus(status);
         }
     }
 

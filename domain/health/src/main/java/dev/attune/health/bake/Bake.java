@@ -1,10 +1,10 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.bake.BakedChange.Kind;
+import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
-import dev.attune.health.work.Table;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import java.util.Comparator;
@@ -158,7 +158,8 @@ public final class Bake {
     /** Ends the time of a write that has been undone. It is no suspect for later harm. */
     public void withdraw(long write) {
         BakedChange undone = changes.remove(write);
-        writesBehindSteps = writesBehindSteps.stream().filter(each -> each != write).toList();
+        writesBehindSteps =
+                writesBehindSteps.stream().filter(each -> each != write).toList();
         if (undone != null && !undone.judged())
             verdicts.put(write, BakeVerdict.notJudged("it was undone before its bake time ended"));
     }
@@ -247,7 +248,7 @@ public final class Bake {
 
     /** Returns whether other instances serve requests. If none does, the application is harmed, and not some of its instances. */
     private static boolean isLimited(Harm harm, List<Period> steps) {
-        Table<Work> all = Period.sum(steps).instances();
+        PackedTable<Work> all = Period.sum(steps).instances();
         return all.names().stream()
                 .anyMatch(each ->
                         !harm.instances().contains(each) && all.get(each).done() > 0);

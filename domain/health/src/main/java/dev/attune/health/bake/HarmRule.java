@@ -2,11 +2,11 @@ package dev.attune.health.bake;
 
 import dev.attune.health.work.ErrorHistory;
 import dev.attune.health.work.Period;
-import dev.attune.health.work.Progress;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Slowdown;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkProgress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -249,8 +249,8 @@ public final class HarmRule {
                         LASTING_STEPS, requestsMin, any -> perStep)
                 .filter(window -> window.holds(operation, work -> work.all() == 0) && window.holds(Period::isHeard));
         Optional<Found> stuck = silence.apply(ROUTE_REQUESTS_MIN)
-                .filter(window -> reference.readProgress(reference.latest()) != Progress.STUCK
-                        && window.holds(part -> reference.readProgress(part) == Progress.STUCK))
+                .filter(window -> reference.readProgress(reference.latest()) != WorkProgress.STUCK
+                        && window.holds(part -> reference.readProgress(part) == WorkProgress.STUCK))
                 .map(window ->
                         toSilence(operation, window, perStep * window.steps().size()));
         if (stuck.isPresent() || reference.latest().get(operation).all() == 0) return stuck;
@@ -293,8 +293,8 @@ public final class HarmRule {
         double share = alone.reference.usual().total().all()
                 / reference.usual().total().all();
         if (!(share > 0)) return Optional.empty();
-        Predicate<Period> isSilent =
-                own -> own.isHeard() && own.total().all() == 0 && alone.reference.readProgress(own) != Progress.IDLE;
+        Predicate<Period> isSilent = own ->
+                own.isHeard() && own.total().all() == 0 && alone.reference.readProgress(own) != WorkProgress.IDLE;
         return findWindow(
                         LASTING_STEPS,
                         SILENCED_REQUESTS_MIN,

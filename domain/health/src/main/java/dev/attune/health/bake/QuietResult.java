@@ -1,11 +1,11 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.work.Period;
-import dev.attune.health.work.Progress;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkProgress;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,7 +76,7 @@ final class QuietResult {
             return Optional.of("fewer requests succeeded, and " + Harm.formatShare(measureLostShare(after.total()))
                     + " were refused, redirected or abandoned (before: "
                     + Harm.formatShare(measureLostShare(usual.total())) + ")");
-        if (!end.knowsOperations() || reference.readProgress(end) == Progress.IDLE) return Optional.empty();
+        if (!end.knowsOperations() || reference.readProgress(end) == WorkProgress.IDLE) return Optional.empty();
         return usual.operations().names().stream()
                 .filter(this::hasStopped)
                 .findFirst()

@@ -1,9 +1,9 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
-import dev.attune.health.work.Table;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import java.util.List;
@@ -47,7 +47,7 @@ final class RecoveryRule {
     /** Returns whether the last minute shows the harm on several instances. */
     static boolean isWidespread(Harm harm, List<Period> steps) {
         if (!harm.subject().isEmpty() || !harm.instances().isEmpty()) return false;
-        Table<Work> instances = Period.sumNewest(steps, STEPS_MIN).instances();
+        PackedTable<Work> instances = Period.sumNewest(steps, STEPS_MIN).instances();
         return switch (harm.symptom()) {
             case DIES, NEW_ERROR -> false;
             case SILENT -> true;

@@ -1,9 +1,9 @@
 package dev.attune.health.bake;
 
-import dev.attune.health.work.InstanceState;
+import dev.attune.health.work.InstanceReadings;
+import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
-import dev.attune.health.work.Table;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import java.util.Comparator;
@@ -25,7 +25,7 @@ import java.util.stream.DoubleStream;
 public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerReport, boolean steady) {
     private static final int ROWS_MAX = 40;
 
-    /** The totals of some steps. A list has the components of a {@link Work} or an {@link InstanceState}, in their order. */
+    /** The totals of some steps. A list has the components of a {@link Work} or an {@link InstanceReadings}, in their order. */
     public record Part(
             int steps,
             double exposure,
@@ -49,20 +49,20 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
                     period.incomplete());
         }
 
-        private static List<String> listBusiest(Table<Work> table) {
+        private static List<String> listBusiest(PackedTable<Work> table) {
             return table.names().stream()
                     .sorted(Comparator.comparingDouble(each -> -table.get(each).all()))
                     .limit(ROWS_MAX)
                     .toList();
         }
 
-        private static SortedMap<String, List<Float>> toMap(Table<?> table) {
+        private static SortedMap<String, List<Float>> toMap(PackedTable<?> table) {
             SortedMap<String, List<Float>> rows = new TreeMap<>();
             table.names().forEach(each -> rows.put(each, toList(table.get(each))));
             return rows;
         }
 
-        private static List<Float> toList(Table.Row row) {
+        private static List<Float> toList(PackedTable.Row row) {
             return DoubleStream.of(row.toArray()).mapToObj(each -> (float) each).toList();
         }
 
@@ -71,10 +71,10 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
                     steps,
                     exposure,
                     Work.of(toArray(total)),
-                    Table.NO_WORK.with(read(operations, Work::of)),
+                    PackedTable.NO_WORK.with(read(operations, Work::of)),
                     knowsOperations,
-                    Table.NO_WORK.with(read(instances, Work::of)),
-                    Table.NO_STATES.with(read(states, InstanceState::of)),
+                    PackedTable.NO_WORK.with(read(instances, Work::of)),
+                    PackedTable.NO_STATES.with(read(states, InstanceReadings::of)),
                     Map.of(),
                     incomplete);
         }

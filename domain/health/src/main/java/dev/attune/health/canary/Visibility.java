@@ -1,8 +1,8 @@
 package dev.attune.health.canary;
 
 import dev.attune.health.bake.HarmRule;
+import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
-import dev.attune.health.work.Table;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import java.util.List;
@@ -28,7 +28,7 @@ public enum Visibility {
                 log.readRecent().stream().dropWhile(each -> !each.isHeard()).toList();
         double requests = Period.total(steps, Period::total).all();
         if (requests == 0) return NO_REQUESTS;
-        Table<Work> instances = Period.sum(steps).instances();
+        PackedTable<Work> instances = Period.sum(steps).instances();
         long serving = instances.names().stream()
                 .filter(each -> instances.get(each).all() > 0)
                 .count();

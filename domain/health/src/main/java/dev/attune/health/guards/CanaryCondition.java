@@ -4,12 +4,13 @@ import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.StageVerdict;
 import dev.attune.health.verdict.Verdict;
 import dev.attune.health.work.Period;
-import dev.attune.health.work.Progress;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.WorkProgress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What the canaries report about themselves.
@@ -38,7 +39,7 @@ public record CanaryCondition(List<String> unready, boolean isLasting, boolean i
                 Period.takeNewest(log.readRecent(), (int) Math.max(0, Math.min(length, log.step() - changedStep - 1)));
         Period all = Period.sum(steps);
         Period own = all.limitTo(canaries);
-        Set<String> earlier = Set.copyOf(before.latest().listUnready());
+        Set<String> earlier = new TreeSet<>(before.latest().listUnready());
         List<String> unready = own.states().names().stream()
                 .filter(each -> own.states().get(each).unready() > 0 && !earlier.contains(each))
                 .toList();
@@ -61,7 +62,7 @@ public record CanaryCondition(List<String> unready, boolean isLasting, boolean i
     /** If the others have taken over the requests of a canary whose readiness is unknown, a load balancer may have removed it. */
     private static boolean isIdle(Period all, Period own, Reference before, Collection<String> canaries) {
         Reference usual = before.limitTo(each -> each.limitTo(canaries));
-        if (usual.readProgress(own) != Progress.IDLE) return false;
+        if (usual.readProgress(own) != WorkProgress.IDLE) return false;
         if (own.countWithReadiness() > 0) return own.listUnready().isEmpty();
         double lostByAll = measureRate(before.usual()) - measureRate(all);
         return 2 * lostByAll > measureRate(usual.usual()) - measureRate(own);

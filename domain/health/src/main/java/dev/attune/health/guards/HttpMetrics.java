@@ -1,16 +1,16 @@
 package dev.attune.health.guards;
 
-import static dev.attune.health.work.Outcome.ABANDONED;
-import static dev.attune.health.work.Outcome.DONE;
-import static dev.attune.health.work.Outcome.FAILED;
-import static dev.attune.health.work.Outcome.REDIRECTED;
-import static dev.attune.health.work.Outcome.REFUSED;
-import static dev.attune.health.work.Outcome.UNAVAILABLE;
-import static dev.attune.health.work.Outcome.UNKNOWN;
+import static dev.attune.health.work.WorkOutcome.ABANDONED;
+import static dev.attune.health.work.WorkOutcome.DONE;
+import static dev.attune.health.work.WorkOutcome.FAILED;
+import static dev.attune.health.work.WorkOutcome.REDIRECTED;
+import static dev.attune.health.work.WorkOutcome.REFUSED;
+import static dev.attune.health.work.WorkOutcome.UNAVAILABLE;
+import static dev.attune.health.work.WorkOutcome.UNKNOWN;
 
 import dev.attune.health.work.Convention;
 import dev.attune.health.work.Conventions;
-import dev.attune.health.work.Outcome;
+import dev.attune.health.work.WorkOutcome;
 import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SentMetrics;
 import dev.attune.signals.series.StepTotals;
@@ -49,7 +49,7 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, Revi
                 new HttpMetrics(convention, convention.select("_count"), convention.select("_sum"), Review.NOTHING));
     }
 
-    private Selector select(Outcome first, Outcome... others) {
+    private Selector select(WorkOutcome first, WorkOutcome... others) {
         return all.where(convention.testFor(first, others));
     }
 
@@ -91,7 +91,7 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, Revi
     }
 
     /** The requests of one operation with one outcome. */
-    record Group(String operation, Outcome outcome) {}
+    record Group(String operation, WorkOutcome outcome) {}
 
     Group findGroup(Map<String, String> labels) {
         return new Group(convention.nameOperation(labels), convention.classify(labels));

@@ -50,14 +50,14 @@ public record Convention(
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
 
     /** Returns the outcome of the requests in a series. */
-    public Outcome classify(Map<String, String> labels) {
+    public WorkOutcome classify(Map<String, String> labels) {
         String status = labels.getOrDefault(metric.statusLabel(), "");
-        if (abandonedStatuses.contains(status)) return Outcome.ABANDONED;
+        if (abandonedStatuses.contains(status)) return WorkOutcome.ABANDONED;
         // A metric may have the status only for failures.
-        Outcome outcome = status.isEmpty() ? Outcome.DONE : Outcome.ofHttpStatus(status);
+        WorkOutcome outcome = status.isEmpty() ? WorkOutcome.DONE : WorkOutcome.ofHttpStatus(status);
         String exception = labels.getOrDefault(EXCEPTION_LABEL, "");
-        if (outcome != Outcome.DONE || NO_EXCEPTION.contains(exception)) return outcome;
-        return CLIENT_LEFT.contains(exception) ? Outcome.ABANDONED : Outcome.FAILED;
+        if (outcome != WorkOutcome.DONE || NO_EXCEPTION.contains(exception)) return outcome;
+        return CLIENT_LEFT.contains(exception) ? WorkOutcome.ABANDONED : WorkOutcome.FAILED;
     }
 
     /** Returns the operation of the requests in a series, such as {@code GET /orders}. */
@@ -76,11 +76,11 @@ public record Convention(
     }
 
     /** Returns the test for the series with one of some outcomes. */
-    public Selector.LabelTest testFor(Outcome first, Outcome... others) {
+    public Selector.LabelTest testFor(WorkOutcome first, WorkOutcome... others) {
         return new OutcomeTest(this, EnumSet.of(first, others));
     }
 
-    private record OutcomeTest(Convention convention, Set<Outcome> outcomes) implements Selector.LabelTest {
+    private record OutcomeTest(Convention convention, Set<WorkOutcome> outcomes) implements Selector.LabelTest {
         @Override
         public boolean accepts(Map<String, String> labels) {
             return outcomes.contains(convention.classify(labels));

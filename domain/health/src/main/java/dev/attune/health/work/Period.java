@@ -19,10 +19,10 @@ public record Period(
         int steps,
         double exposure,
         Work total,
-        Table<Work> operations,
+        PackedTable<Work> operations,
         boolean knowsOperations,
-        Table<Work> instances,
-        Table<InstanceState> states,
+        PackedTable<Work> instances,
+        PackedTable<InstanceReadings> states,
         Map<String, Integer> newErrors,
         boolean incomplete) {
     /** Stands for all operations together. */
@@ -42,10 +42,10 @@ public record Period(
                 1,
                 instances,
                 total,
-                Table.NO_WORK.with(operations),
+                PackedTable.NO_WORK.with(operations),
                 true,
-                Table.NO_WORK,
-                Table.NO_STATES,
+                PackedTable.NO_WORK,
+                PackedTable.NO_STATES,
                 Map.of(),
                 false);
     }
@@ -60,10 +60,10 @@ public record Period(
                 parts.stream().mapToInt(Period::steps).sum(),
                 parts.stream().mapToDouble(Period::exposure).sum(),
                 total(parts, Period::total),
-                Table.NO_WORK.plus(parts.stream().map(Period::operations).toList(), operationsMax),
+                PackedTable.NO_WORK.plus(parts.stream().map(Period::operations).toList(), operationsMax),
                 true,
-                Table.NO_WORK.plus(parts.stream().map(Period::instances).toList(), instancesMax),
-                Table.NO_STATES.plus(parts.stream().map(Period::states).toList(), instancesMax),
+                PackedTable.NO_WORK.plus(parts.stream().map(Period::instances).toList(), instancesMax),
+                PackedTable.NO_STATES.plus(parts.stream().map(Period::states).toList(), instancesMax),
                 Map.of(),
                 parts.stream().anyMatch(Period::incomplete));
         return parts.stream().allMatch(Period::knowsOperations) ? sum : sum.withoutOperations();
@@ -128,7 +128,7 @@ public record Period(
 
     /** Returns the work of some instances, without its operations. */
     public Period limitTo(Collection<String> names) {
-        Table<Work> own = instances.select(names);
+        PackedTable<Work> own = instances.select(names);
         Work sum = own.names().stream().map(own::get).reduce(Work.NONE, Work::plus);
         double share = own.isEmpty()
                 ? 0
@@ -137,7 +137,7 @@ public record Period(
                         steps,
                         share * exposure,
                         sum,
-                        Table.NO_WORK,
+                        PackedTable.NO_WORK,
                         false,
                         own,
                         states.select(names),
@@ -148,7 +148,7 @@ public record Period(
 
     /** Returns the same work as if its operations were unknown. */
     public Period withoutOperations() {
-        Table<Work> unmatched = Table.NO_WORK.with(Map.of(UNMATCHED, total));
+        PackedTable<Work> unmatched = PackedTable.NO_WORK.with(Map.of(UNMATCHED, total));
         return new Period(steps, exposure, total, unmatched, false, instances, states, newErrors, incomplete);
     }
 

@@ -39,8 +39,8 @@ public record Reference(
     }
 
     /** Returns whether the work in progress of a period hangs. */
-    public Progress readProgress(Period now) {
-        return Progress.of(now, usual, stepSeconds);
+    public WorkProgress readProgress(Period now) {
+        return WorkProgress.of(now, usual, stepSeconds);
     }
 
     /** Returns the reference for a part of the application. */

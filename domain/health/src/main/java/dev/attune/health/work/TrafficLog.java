@@ -58,7 +58,7 @@ public final class TrafficLog {
 
     private final SortedMap<String, Work> routes = new TreeMap<>();
     private final SortedMap<String, Work> instances = new TreeMap<>();
-    private final SortedMap<String, InstanceState> states = new TreeMap<>();
+    private final SortedMap<String, InstanceReadings> states = new TreeMap<>();
     private final SortedMap<String, Integer> newErrors = new TreeMap<>();
     private Work total = Work.NONE;
     private int errorLines;
@@ -120,9 +120,9 @@ public final class TrafficLog {
     }
 
     /** Adds what an instance has reported about itself to the present step. */
-    public void addState(String instance, InstanceState state) {
+    public void addState(String instance, InstanceReadings state) {
         noteReport(instance);
-        if (instances.containsKey(instance)) states.merge(instance, state, InstanceState::plus);
+        if (instances.containsKey(instance)) states.merge(instance, state, InstanceReadings::plus);
     }
 
     private void measureGap(String instance) {
@@ -174,10 +174,10 @@ public final class TrafficLog {
                 1,
                 instances.size(),
                 total,
-                Table.NO_WORK.with(routes),
+                PackedTable.NO_WORK.with(routes),
                 true,
-                Table.NO_WORK.with(instances),
-                Table.NO_STATES.with(states),
+                PackedTable.NO_WORK.with(instances),
+                PackedTable.NO_STATES.with(states),
                 newErrors.isEmpty() ? Map.of() : new TreeMap<>(newErrors),
                 incomplete);
         steps.add(lacksRoutes ? finished.withoutOperations() : finished);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficRecorder implements RequestListener {
     private static final int SILENT_STEPS_MAX = 9;
     private static final Map<RequestMetric, Convention> BY_METRIC =
-            Conventions.ALL.stream().collect(Collectors.toMap(Convention::metric, each -> each));
+            Conventions.ALL.stream().collect(Collectors.toUnmodifiableMap(Convention::metric, each -> each));
 
     private final TrafficLog log;
     private Map<RequestMetric, Convention> conventions = BY_METRIC;
@@ -39,7 +39,7 @@ public final class TrafficRecorder implements RequestListener {
     public void count(RequestMetric metric, SeriesId series, double requests, double duration) {
         Convention convention = conventions.get(metric);
         if (convention == null) return;
-        Outcome outcome = convention.classify(series.labels());
+        WorkOutcome outcome = convention.classify(series.labels());
         String operation = convention.nameOperation(series.labels());
         double seconds = duration * convention.unitSeconds();
         if (convention.isBreakdown()) {
@@ -58,7 +58,7 @@ public final class TrafficRecorder implements RequestListener {
         }
         countedStep = log.step();
         hasSeenStatus |= hasStatus;
-        if (outcome == Outcome.DONE && !hasSeenStatus) outcome = Outcome.UNKNOWN;
+        if (outcome == WorkOutcome.DONE && !hasSeenStatus) outcome = WorkOutcome.UNKNOWN;
         log.add(series.instance(), operation, Work.of(outcome, requests, seconds));
     }
 
@@ -90,10 +90,10 @@ public final class TrafficRecorder implements RequestListener {
                 inProgress[index] =
                         (Double.isNaN(inProgress[index]) ? 0 : inProgress[index]) + Math.max(0, gauge.value());
         }
-        if (!Double.isNaN(ready)) log.addState(instance, new InstanceState(0, 0, 1, ready > 0 ? 0 : 1));
+        if (!Double.isNaN(ready)) log.addState(instance, new InstanceReadings(0, 0, 1, ready > 0 ? 0 : 1));
         Arrays.stream(inProgress)
                 .filter(Double::isFinite)
                 .findFirst()
-                .ifPresent(count -> log.addState(instance, new InstanceState(1, count, 0, 0)));
+                .ifPresent(count -> log.addState(instance, new InstanceReadings(1, count, 0, 0)));
     }
 }

@@ -1,7 +1,7 @@
 package dev.attune.health.work;
 
 /**
- * Counts of requests by their {@link Outcome}.
+ * Counts of requests by their {@link WorkOutcome}.
  *
  * @param seconds the total duration of the {@linkplain #timed timed} ones
  */
@@ -14,11 +14,11 @@ public record Work(
         double abandoned,
         double unknown,
         double seconds)
-        implements Table.Row {
+        implements PackedTable.Row {
     public static final Work NONE = new Work(0, 0, 0, 0, 0, 0, 0, 0);
 
     /** Returns requests with one outcome. */
-    public static Work of(Outcome outcome, double count, double seconds) {
+    public static Work of(WorkOutcome outcome, double count, double seconds) {
         double[] figures = NONE.toArray();
         figures[outcome.ordinal()] = count;
         if (outcome.isTimed()) figures[figures.length - 1] = seconds;

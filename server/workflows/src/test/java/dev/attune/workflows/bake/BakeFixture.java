@@ -9,10 +9,10 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
-import dev.attune.health.work.InstanceState;
-import dev.attune.health.work.Outcome;
+import dev.attune.health.work.InstanceReadings;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkOutcome;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -225,12 +225,13 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
                     instance,
                     "GET /orders",
                     Work.of(
-                            Outcome.ofHttpStatus(status),
+                            WorkOutcome.ofHttpStatus(status),
                             count,
                             count * Double.parseDouble(keys.getOrDefault("seconds", "0.03"))));
             if (keys.containsKey("ready"))
                 log.addState(
-                        instance, new InstanceState(0, 0, 1, keys.get("ready").equals("true") ? 0 : 1));
+                        instance,
+                        new InstanceReadings(0, 0, 1, keys.get("ready").equals("true") ? 0 : 1));
             if (keys.containsKey("error")) log.addError(keys.get("error"));
         }
     }

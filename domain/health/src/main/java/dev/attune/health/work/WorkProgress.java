@@ -6,7 +6,7 @@ package dev.attune.health.work;
  * <p>By Little's law, the requests that end account for as much work in progress as their durations add up to. Only the rest can hang. Streams
  * are always in that rest, so it is compared with the usual one.
  */
-public enum Progress {
+public enum WorkProgress {
     /** It is not reported, or streams hide it. */
     UNKNOWN,
     /** Nothing hangs. */
@@ -19,7 +19,7 @@ public enum Progress {
     private static final double DEVIATIONS = 2;
 
     /** Returns the state of the instances in a period. */
-    public static Progress of(Period now, Period usual, double stepSeconds) {
+    public static WorkProgress of(Period now, Period usual, double stepSeconds) {
         Backlog own = Backlog.measure(now, stepSeconds);
         double least = REQUESTS_MIN + DEVIATIONS * StrictMath.sqrt(own.variance);
         if (own.requests < least) return IDLE;
@@ -34,7 +34,7 @@ public enum Progress {
             double variance = 0;
             boolean isReported = false;
             for (String each : period.states().names()) {
-                InstanceState state = period.states().get(each);
+                InstanceReadings state = period.states().get(each);
                 if (state.progressReports() == 0) continue;
                 isReported = true;
                 double busy = Math.max(0, period.instances().get(each).seconds()) / (period.steps() * stepSeconds);

@@ -8,13 +8,13 @@ package dev.attune.health.work;
  * @param readinessReports how often it reported its readiness
  * @param unready how many of those reports were negative
  */
-public record InstanceState(double progressReports, double inProgress, double readinessReports, double unready)
-        implements Table.Row {
-    public static final InstanceState NONE = new InstanceState(0, 0, 0, 0);
+public record InstanceReadings(double progressReports, double inProgress, double readinessReports, double unready)
+        implements PackedTable.Row {
+    public static final InstanceReadings NONE = new InstanceReadings(0, 0, 0, 0);
 
     /** Reads {@link #toArray}. */
-    public static InstanceState of(double[] figures) {
-        return new InstanceState(figures[0], figures[1], figures[2], figures[3]);
+    public static InstanceReadings of(double[] figures) {
+        return new InstanceReadings(figures[0], figures[1], figures[2], figures[3]);
     }
 
     @Override
@@ -22,8 +22,8 @@ public record InstanceState(double progressReports, double inProgress, double re
         return new double[] {progressReports, inProgress, readinessReports, unready};
     }
 
-    InstanceState plus(InstanceState other) {
-        return new InstanceState(
+    InstanceReadings plus(InstanceReadings other) {
+        return new InstanceReadings(
                 progressReports + other.progressReports,
                 inProgress + other.inProgress,
                 readinessReports + other.readinessReports,

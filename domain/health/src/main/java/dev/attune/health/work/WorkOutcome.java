@@ -1,7 +1,7 @@
 package dev.attune.health.work;
 
 /** How one request ended. */
-public enum Outcome {
+public enum WorkOutcome {
     DONE,
     /** 3xx, except 304. */
     REDIRECTED,
@@ -17,7 +17,7 @@ public enum Outcome {
     UNKNOWN;
 
     /** Reads a status such as {@code 404}, or a class such as {@code 5xx}. */
-    public static Outcome ofHttpStatus(String status) {
+    public static WorkOutcome ofHttpStatus(String status) {
         if (status.length() != 3) return UNKNOWN;
         return switch (status.charAt(0)) {
             case '1', '2' -> DONE;

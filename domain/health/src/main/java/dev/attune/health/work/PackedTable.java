@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The figures of some operations or instances, by name. It is packed, because the leader holds thousands. Immutable. */
-public final class Table<R extends Table.Row> {
-    public static final Table<Work> NO_WORK = new Table<>(Work.NONE, Work::of, new TreeMap<>());
-    public static final Table<InstanceState> NO_STATES =
-            new Table<>(InstanceState.NONE, InstanceState::of, new TreeMap<>());
+public final class PackedTable<R extends PackedTable.Row> {
+    public static final PackedTable<Work> NO_WORK = new PackedTable<>(Work.NONE, Work::of, new TreeMap<>());
+    public static final PackedTable<InstanceReadings> NO_STATES =
+            new PackedTable<>(InstanceReadings.NONE, InstanceReadings::of, new TreeMap<>());
 
     private static final int BASE_BYTES = 80;
 
@@ -28,7 +28,7 @@ public final class Table<R extends Table.Row> {
         double[] toArray();
     }
 
-    private Table(R none, Function<double[], R> reader, SortedMap<String, double[]> rows) {
+    private PackedTable(R none, Function<double[], R> reader, SortedMap<String, double[]> rows) {
         this.none = none;
         this.reader = reader;
         width = none.toArray().length;
@@ -39,18 +39,18 @@ public final class Table<R extends Table.Row> {
     }
 
     /** Returns a table of the same type with other rows. Tables share the memory of equal names. */
-    public Table<R> with(Map<String, R> rows) {
+    public PackedTable<R> with(Map<String, R> rows) {
         SortedMap<String, double[]> figures = new TreeMap<>();
         rows.forEach((name, row) -> figures.put(name.intern(), row.toArray()));
         return pack(figures);
     }
 
-    private Table<R> pack(SortedMap<String, double[]> rows) {
-        return rows.isEmpty() && isEmpty() ? this : new Table<>(none, reader, rows);
+    private PackedTable<R> pack(SortedMap<String, double[]> rows) {
+        return rows.isEmpty() && isEmpty() ? this : new PackedTable<>(none, reader, rows);
     }
 
     /** Adds other tables to this one. Names beyond a limit are left out. */
-    Table<R> plus(List<Table<R>> others, int namesMax) {
+    PackedTable<R> plus(List<PackedTable<R>> others, int namesMax) {
         SortedMap<String, double[]> rows = new TreeMap<>();
         addTo(rows, namesMax);
         others.forEach(each -> each.addTo(rows, namesMax));
@@ -65,7 +65,7 @@ public final class Table<R extends Table.Row> {
     }
 
     /** Returns the rows that have one of these names. */
-    public Table<R> select(Collection<String> wanted) {
+    public PackedTable<R> select(Collection<String> wanted) {
         SortedMap<String, double[]> rows = new TreeMap<>();
         for (String each : wanted) if (contains(each)) rows.put(each, get(each).toArray());
         return pack(rows);

@@ -51,6 +51,7 @@ public final class PackedTable<R extends PackedTable.Row> {
 
     /** Adds other tables to this one. Names beyond a limit are left out. */
     PackedTable<R> plus(List<PackedTable<R>> others, int namesMax) {
+        if (others.stream().allMatch(PackedTable::isEmpty)) return this;
         SortedMap<String, double[]> rows = new TreeMap<>();
         addTo(rows, namesMax);
         others.forEach(each -> each.addTo(rows, namesMax));

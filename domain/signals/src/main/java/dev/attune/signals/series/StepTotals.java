@@ -32,7 +32,7 @@ public final class StepTotals {
     /** Returns the totals of the series whose labels have the same key. */
     public <K> Map<K, StepTotals> splitBy(Function<Map<String, String>, K> key) {
         // Many series share their labels.
-        Map<Map<String, String>, K> known = new IdentityHashMap<>();
+        IdentityHashMap<Map<String, String>, K> known = new IdentityHashMap<>();
         return byInstance.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(

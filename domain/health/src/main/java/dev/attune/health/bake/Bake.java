@@ -38,6 +38,8 @@ public final class Bake {
     private final @Nullable ReferenceSummary stored;
     private Reference reference;
     private @Nullable Finding finding;
+    // The repairs whose outcome an earlier leader has seen.
+    private List<Long> inheritedRepairs = List.of();
     // The writes that become the suspects if taking the finding's tuning steps back does not help.
     private List<Long> writesBehindSteps = List.of();
     // Earlier steps are no evidence: they came before the first write, a repair or a recovery.
@@ -88,10 +90,15 @@ public final class Bake {
         reference = readReference(log, step);
     }
 
-    /** Continues the bake time of an earlier leader. The caller adds its writes again. */
-    public static Bake resume(TrafficLog log, ReferenceSummary stored) {
+    /**
+     * Continues the bake time of an earlier leader. The caller adds its writes again.
+     *
+     * @param pastRepairs what {@link #listPastRepairs} returned there
+     */
+    public static Bake resume(TrafficLog log, ReferenceSummary stored, List<Long> pastRepairs) {
         Bake bake = new Bake(log, log.step(), stored);
         bake.reference = stored.toReference(bake.reference.stepSeconds());
+        bake.inheritedRepairs = List.copyOf(pastRepairs);
         return bake;
     }
 
@@ -121,10 +128,11 @@ public final class Bake {
     /** Starts the time of a write. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
         refreshReference(log, step);
-        boolean repairs = isUndo && (finding != null || !changes.isEmpty());
+        boolean isPast = inheritedRepairs.contains(write);
+        boolean repairs = isPast || (isUndo && (finding != null || !changes.isEmpty()));
         put(write, new BakedChange(repairs ? Kind.REPAIR : Kind.RELEASED, step, step + steps, false));
         verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));
-        if (repairs) noteRepair(step);
+        if (repairs && !isPast) noteRepair(step);
         else fromStep = Math.min(fromStep, step + 1);
     }
 
@@ -146,6 +154,7 @@ public final class Bake {
     public void rollBack(long write, long step, int steps) {
         BakedChange before = changes.get(write);
         put(write, new BakedChange(Kind.REPAIR, step, step + steps, true));
+        if (inheritedRepairs.contains(write)) return;
         noteRepair(step);
         repairWasOfCanary = before != null && before.kind() == Kind.ON_CANARY;
     }
@@ -299,11 +308,13 @@ public final class Bake {
 
     private void follow(Finding open, TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
         long now = log.step();
+        // Harm is found after a minute at the earliest. Older steps may be from before it.
+        List<Period> sinceHarm = log.readSince(Math.max(fromStep, open.step - TrafficLog.MINUTE_STEPS));
         boolean recovered = open.harm.symptom() == Symptom.DIES
                 ? deaths.harm == null
                         && deaths.hasInstances
                         && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting())
-                : RecoveryRule.hasRecovered(open.harm, steps, log);
+                : RecoveryRule.hasRecovered(open.harm, sinceHarm, log);
         recovered = recovered && !RecoveryRule.showsSymptom(reference, steps);
         if (recovered || isExpired(open.harm, now - open.step)) {
             finding = null;
@@ -362,6 +373,16 @@ public final class Bake {
         return ReferenceSummary.of(reference);
     }
 
+    /** Returns the undos and rollbacks that were followed by a recovery or by the harm of a later write, for the next leader. */
+    public List<Long> listPastRepairs() {
+        long pendingStep = repairHasHelped ? NEVER : repairStep;
+        return changes.entrySet().stream()
+                .filter(each ->
+                        each.getValue().kind() == Kind.REPAIR && each.getValue().step() < pendingStep)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** Returns the step at which the reference ends. */
     public long referenceStep() {
         return reference.step();
@@ -377,15 +398,19 @@ public final class Bake {
         return Optional.ofNullable(finding);
     }
 
-    /** Returns whether other instances than those of the reference serve most requests, as after a deployment. */
-    public boolean areInstancesReplaced(TrafficLog log) {
+    /** Returns whether other instances than those before a write in this step serve most requests, as after a deployment. */
+    public boolean areInstancesReplaced(TrafficLog log, long writeStep) {
         Period newest = Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS));
         // A stored reference has only the busiest instances.
         Period usual = reference.usual();
-        List<String> known = usual.instances().names();
+        SortedSet<String> known = new TreeSet<>(usual.instances().names());
         double usualShare = usual.total().all() == 0
                 ? 1
                 : usual.limitTo(known).total().all() / usual.total().all();
+        // The reference is from before the first of the recent writes.
+        List<Period> sinceBefore = log.readSince(writeStep - TrafficLog.MINUTE_STEPS);
+        if (sinceBefore.size() > log.step() - writeStep)
+            known.addAll(sinceBefore.get(0).instances().names());
         return 2 * newest.limitTo(known).total().all()
                         <= usualShare * newest.total().all()
                 && newest.total().all() > 0;

@@ -50,7 +50,7 @@ public record CanaryCondition(List<String> unready, boolean isLasting, boolean i
                 .map(own.states()::get)
                 .filter(each -> each.unready() == each.readinessReports() && each.unready() > 1)
                 .count();
-        long others = all.countWithReadiness() - own.countWithReadiness();
+        int others = all.countWithReadiness() - own.countWithReadiness();
         long unreadyOthers = all.states().names().stream()
                 .filter(each ->
                         !canaries.contains(each) && all.states().get(each).unready() > 0)

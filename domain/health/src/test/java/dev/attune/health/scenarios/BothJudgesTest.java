@@ -212,9 +212,9 @@ final class BothJudgesTest {
                 .filter(seed -> {
                     var moving = of(
                             "",
-                            x -> x.multiplyLoad(IntStream.range(0, 4)
+                            x -> x.multiplyLoad((double) IntStream.range(0, 4)
                                     .filter(connection -> new SplittableRandom(1_000_000L * seed
-                                                            + 1_000 * connection
+                                                            + 1_000L * connection
                                                             + Math.floorDiv(x.time + 13 * connection, 50))
                                                     .split()
                                                     .nextInt(4)
@@ -244,6 +244,18 @@ final class BothJudgesTest {
         }
 
         assertThat(bake.finding()).isEmpty();
+    }
+
+    @Test
+    void requestsFromBeforeAHang_areNoRecovery() {
+        SimulatedShop shop = open(of("", x -> x.when(x.time > 25, () -> x.hang(ITEM))), Gauges.OF_THE_STARTER);
+        TrafficLog log = shop.writeWithoutCanary(600);
+        Bake bake = begin(log);
+        while (shop.seconds() < 400) {
+            shop.advance();
+            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            if (shop.seconds() > 170) assertThat(bake.finding()).isPresent();
+        }
     }
 
     private static SimulatedShop open(RouteScenario scenario, Gauges gauges) {

@@ -78,7 +78,11 @@ final class ApplicationBake {
     /** Continues the bake time of an earlier leader. The caller passes its writes to {@link #update} again. */
     static ApplicationBake resume(
             InstanceScope application, BakeContext context, BakeCheckpoint checkpoint, long nowMillis) {
-        Bake bake = context.traffic().read(application, nowMillis, log -> Bake.resume(log, checkpoint.reference()));
+        Bake bake = context.traffic()
+                .read(
+                        application,
+                        nowMillis,
+                        log -> Bake.resume(log, checkpoint.reference(), checkpoint.pastRepairs()));
         return new ApplicationBake(application, context, bake, checkpoint);
     }
 
@@ -196,10 +200,11 @@ final class ApplicationBake {
     private String react(StoreView view, Bake.Finding found, long nowMillis) {
         List<TracedWrite> suspects = listSuspects(found);
         if (suspects.stream().allMatch(each -> each.findUndoer(view).isPresent())) return "";
+        long firstStep = steps.at(findFirstMillis(suspects, nowMillis));
         Optional<String> deployment = findDeployment(suspects, nowMillis)
                 .map(each -> "There was also a deployment: " + each + ".")
                 .or(() -> Optional.of("Most of its instances were also replaced.")
-                        .filter(any -> readTraffic(nowMillis, bake::areInstancesReplaced)));
+                        .filter(any -> readTraffic(nowMillis, log -> bake.areInstancesReplaced(log, firstStep))));
         if (chooseReaction(view) == Bake.Reaction.REPORT) return deployment.orElse("");
         String reason = application.application() + " got worse after it";
         Optional<String> objection;
@@ -250,9 +255,12 @@ final class ApplicationBake {
                 && !inherited.deployment().isEmpty()
                 && beside.stream().anyMatch(each -> inherited.writes().contains(each.revision())))
             return Optional.of(inherited.deployment());
-        long since = beside.stream().mapToLong(TracedWrite::timeMillis).min().orElse(nowMillis)
-                - steps.times(DEPLOYMENT_STEPS);
+        long since = findFirstMillis(beside, nowMillis) - steps.times(DEPLOYMENT_STEPS);
         return context.traffic().findDeployment(application, since);
+    }
+
+    private static long findFirstMillis(List<TracedWrite> recent, long nowMillis) {
+        return recent.stream().mapToLong(TracedWrite::timeMillis).min().orElse(nowMillis);
     }
 
     /** Stores what has changed. */
@@ -294,12 +302,14 @@ final class ApplicationBake {
     private void storeCheckpoint(long nowMillis) {
         String deployment =
                 findDeployment(List.copyOf(writes.values()), nowMillis).orElse("");
+        List<Long> pastRepairs = bake.listPastRepairs();
         BakeCheckpoint before = stored;
         if (before != null
                 && before.reference().step() == bake.referenceStep()
                 && before.writes().containsAll(writes.keySet())
+                && before.pastRepairs().containsAll(pastRepairs)
                 && (deployment.isEmpty() || !before.deployment().isEmpty())) return;
-        stored = new BakeCheckpoint(bake.summarizeReference(), List.copyOf(writes.keySet()), deployment);
+        stored = new BakeCheckpoint(bake.summarizeReference(), List.copyOf(writes.keySet()), pastRepairs, deployment);
         context.store().accept(stored.store(application));
     }
 

@@ -15,9 +15,10 @@ import java.util.List;
  *
  * @param writes the revisions of the writes and tuning steps that are compared with the reference, some of which may have ended; none if it
  *     was stored in advance
+ * @param pastRepairs the undos and rollbacks among them whose outcome is known
  * @param deployment describes a deployment beside these writes; empty for none
  */
-record BakeCheckpoint(ReferenceSummary reference, List<Long> writes, String deployment) {
+record BakeCheckpoint(ReferenceSummary reference, List<Long> writes, List<Long> pastRepairs, String deployment) {
     static final KeyRange ALL = KeyRange.prefix(SystemKeys.of("bake/"));
 
     static Bytes key(InstanceScope application) {

@@ -78,6 +78,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -172,7 +173,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
 
     @Override
     public boolean takeBack(Principal caller, Decided step, String reason) {
-        if (revertsSteps) stepReverts.get(step.release()).run();
+        if (revertsSteps)
+            Objects.requireNonNull(stepReverts.get(step.release())).run();
         return revertsSteps;
     }
 

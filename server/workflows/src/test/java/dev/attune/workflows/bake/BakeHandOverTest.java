@@ -48,7 +48,7 @@ final class BakeHandOverTest {
         for (int second = 0; second < 420; second += 5) {
             if (second == changeSeconds) leader.changeLeader();
             leader.databaseDown = second >= harmSeconds
-                    && leader.readKeys("orders").get("other").equals("2");
+                    && "2".equals(leader.readKeys("orders").get("other"));
             leader.pass(5);
         }
 
@@ -171,6 +171,34 @@ final class BakeHandOverTest {
         leader.pass(80);
 
         assertThat(listEventStates()).containsExactly("worse", "recovered");
+    }
+
+    @Test
+    void undoThatHelped_isNoSuspectOfTheNextLeader() {
+        undoAndRecover();
+        leader.changeLeader();
+        leader.databaseDown = true;
+        leader.pass(200);
+
+        assertThat(listEventStates()).containsExactly("worse", "recovered");
+    }
+
+    @Test
+    void undoThatHelped_isNotTakenForTheUndoOfLaterHarm() {
+        undoAndRecover();
+        leader.set(ADA, "status", "401");
+        leader.pass(90);
+        leader.changeLeader();
+        leader.pass(200);
+
+        assertThat(listEventStates()).containsExactly("worse", "recovered", "worse");
+    }
+
+    private void undoAndRecover() {
+        long harmful = leader.set(ADA, "status", "500");
+        leader.pass(90);
+        leader.undo(BO, harmful);
+        leader.pass(90);
     }
 
     @Test

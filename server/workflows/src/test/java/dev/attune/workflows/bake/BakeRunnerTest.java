@@ -219,6 +219,18 @@ final class BakeRunnerTest {
                 .endsWith(": attune rollback prod --write " + second);
     }
 
+    @Test
+    void replacementAfterAnEarlierWrite_doesNotPreventTheUndo() {
+        leader.protect();
+        leader.set(BO, "other", "2");
+        leader.instancePrefix = "new";
+        leader.pass(200);
+        long harmful = leader.set(ADA, "status", "500");
+        leader.pass(90);
+
+        assertThat(leader.readWrite(harmful).undone()).isNotNull();
+    }
+
     static Stream<Arguments> automaticUndo_staysWithinItsLimits() {
         return Stream.of(
                 objection("this kind of harm is only reported", x -> x.set(ADA, "seconds", "1")),

@@ -36,6 +36,8 @@ final class ServiceInstance implements AutoCloseable {
                         "dev.attune.examples.orders.OrdersApplication",
                         "--server.port=0",
                         "--server.address=127.0.0.1",
+                        // The tuning policy adds threads only if the queue can hold the tasks of a failed step.
+                        "--spring.task.execution.pool.queue-capacity=10000",
                         "--attune.endpoints=" + endpoints,
                         "--attune.token-file=" + tokenFile,
                         "--attune.instance.id=" + id,

@@ -1,6 +1,7 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.work.Symptom;
+import dev.attune.health.work.WorkKind;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,6 +13,7 @@ import java.util.Locale;
  * @param before a share of the responses, a mean duration in seconds, or else a count that was expected
  * @param count the requests, lines or instances that the figures come from
  * @param sure whether it is clear enough for an automatic undo
+ * @param kind the work that is harmed
  */
 public record Harm(
         Symptom symptom,
@@ -20,12 +22,19 @@ public record Harm(
         double before,
         double after,
         long count,
-        boolean sure) {
+        boolean sure,
+        WorkKind kind) {
     private static final int NAMES_SHOWN = 3;
     private static final double CANARY_SHARE_MAX = 0.75;
 
     public Harm {
         instances = List.copyOf(instances);
+    }
+
+    /** Creates harm to requests, or to the application as a whole. */
+    public Harm(
+            Symptom symptom, String subject, List<String> instances, double before, double after, long count, boolean sure) {
+        this(symptom, subject, instances, before, after, count, sure, WorkKind.REQUESTS);
     }
 
     /** Returns the harm of a report of deaths. */
@@ -48,16 +57,38 @@ public record Harm(
         return symptom == Symptom.REDIRECTS || symptom == Symptom.REJECTS;
     }
 
+    /** Returns whether work has stopped that may just not arrive, as when a queue is empty. That is reported, but never undone. */
+    public boolean mayBeIdleness() {
+        return symptom == Symptom.SILENT && kind != WorkKind.REQUESTS;
+    }
+
     Harm limitTo(List<String> names) {
-        return new Harm(symptom, subject, names, before, after, count, false);
+        return new Harm(symptom, subject, names, before, after, count, false, kind);
     }
 
     /** Returns the harm in words, with its figures. It quotes no log line, because that may contain a value. */
     public String describe() {
-        String requests = count + " requests" + (subject.isEmpty() ? "" : " to " + subject);
-        String shares = " (before: " + formatShare(before) + ")";
-        String figures =
+        String figures = kind == WorkKind.REQUESTS || symptom == Symptom.SLOWS ? describeRequests() : describeOtherWork();
+        return instances.isEmpty() ? figures : "on " + describeInstances() + ", " + figures;
+    }
+
+    private String describeOtherWork() {
+        if (symptom == Symptom.SILENT)
+            return "the " + kind.describe(subject) + " have stopped: none instead of about " + Math.round(before);
+        String outcome =
                 switch (symptom) {
+                    case REJECTS -> "were refused";
+                    case ABANDONED -> "were canceled";
+                    default -> "failed";
+                };
+        return Math.round(after * count) + " of " + count + " " + kind.describe(subject) + " " + outcome + " (before: "
+                + formatShare(before) + ")";
+    }
+
+    private String describeRequests() {
+        String requests = count + " " + kind.describe(subject);
+        String shares = " (before: " + formatShare(before) + ")";
+        return switch (symptom) {
                     case DIES -> Math.round(after) + " of " + count + " instances died";
                     case UNREADY -> Math.round(after) + " of " + count + " instances are not ready";
                     case ABANDONED ->
@@ -74,7 +105,6 @@ public record Harm(
                                 + ")";
                     case NEW_ERROR -> "the log has " + count + " lines of a new error, template " + subject;
                 };
-        return instances.isEmpty() ? figures : "on " + describeInstances() + ", " + figures;
     }
 
     /** Returns the names of the first instances. */

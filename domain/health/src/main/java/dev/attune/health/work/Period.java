@@ -1,9 +1,13 @@
 package dev.attune.health.work;
 
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What a group of instances reported in some steps.
@@ -14,6 +18,7 @@ import java.util.function.Function;
  * @param instances has each instance that reported any metric. The guards' periods leave it empty, like the next two
  * @param newErrors the error lines of the log templates that had appeared recently, by template id
  * @param incomplete whether a memory limit has cost some of the totals
+ * @param others the periods of the work that is no HTTP request, which the other components leave out
  */
 public record Period(
         int steps,
@@ -24,7 +29,8 @@ public record Period(
         PackedTable<Work> instances,
         PackedTable<InstanceReadings> states,
         Map<String, Integer> newErrors,
-        boolean incomplete) {
+        boolean incomplete,
+        Map<WorkKind, Period> others) {
     /** Stands for all operations together. */
     public static final String ALL = "";
 
@@ -35,6 +41,20 @@ public record Period(
 
     private static final int BASE_BYTES = 150;
     private static final int ERROR_BYTES = 60;
+
+    /** Creates a period with one kind of work. */
+    public Period(
+            int steps,
+            double exposure,
+            Work total,
+            PackedTable<Work> operations,
+            boolean knowsOperations,
+            PackedTable<Work> instances,
+            PackedTable<InstanceReadings> states,
+            Map<String, Integer> newErrors,
+            boolean incomplete) {
+        this(steps, exposure, total, operations, knowsOperations, instances, states, newErrors, incomplete, Map.of());
+    }
 
     /** Returns one step of some instances, of which only the operations are known. */
     public static Period ofStep(int instances, Work total, Map<String, Work> operations) {
@@ -66,7 +86,71 @@ public record Period(
                 PackedTable.NO_STATES.plus(parts.stream().map(Period::states).toList(), instancesMax),
                 Map.of(),
                 parts.stream().anyMatch(Period::incomplete));
-        return parts.stream().allMatch(Period::knowsOperations) ? sum : sum.withoutOperations();
+        if (!parts.stream().allMatch(Period::knowsOperations)) sum = sum.withoutOperations();
+        if (parts.stream().allMatch(each -> each.others.isEmpty())) return sum;
+        Map<WorkKind, Period> others = new EnumMap<>(WorkKind.class);
+        for (WorkKind kind : WorkKind.OTHERS) {
+            List<Period> own = parts.stream()
+                    .flatMap(each -> Stream.ofNullable(each.others.get(kind)))
+                    .toList();
+            if (!own.isEmpty()) others.put(kind, sum(own, operationsMax, instancesMax));
+        }
+        return sum.withOthers(others);
+    }
+
+    /** Returns this period with these periods of other work. */
+    public Period withOthers(Map<WorkKind, Period> kinds) {
+        return new Period(
+                steps,
+                exposure,
+                total,
+                operations,
+                knowsOperations,
+                instances,
+                states,
+                newErrors,
+                incomplete,
+                kinds.isEmpty() ? Map.of() : new EnumMap<>(kinds));
+    }
+
+    private Map<WorkKind, Period> mapOthers(UnaryOperator<Period> change) {
+        Map<WorkKind, Period> changed = new EnumMap<>(WorkKind.class);
+        others.forEach((kind, each) -> changed.put(kind, change.apply(each)));
+        return changed;
+    }
+
+    /** Returns one kind of work. For requests that is this period, and for a kind that was not reported it is {@link #NONE}. */
+    public Period select(WorkKind kind) {
+        return kind == WorkKind.REQUESTS ? this : others.getOrDefault(kind, NONE);
+    }
+
+    /** Returns one kind of work in each of some periods. */
+    public static List<Period> select(List<Period> parts, WorkKind kind) {
+        return parts.stream().map(each -> each.select(kind)).toList();
+    }
+
+    /** Returns the kinds of which any work has ended. */
+    public List<WorkKind> listKinds() {
+        return Stream.of(WorkKind.values())
+                .filter(each -> select(each).total.all() > 0)
+                .toList();
+    }
+
+    /** Returns the work of all kinds together. It shows whether there was work; harm shows only in a single kind. */
+    public Work sumKinds() {
+        return others.values().stream().map(Period::total).reduce(total, Work::plus);
+    }
+
+    /** Returns the instances that had the most kinds of work. A consumer without a partition is not among them, even if it runs jobs. */
+    public List<String> listWorking() {
+        List<WorkKind> kinds = listKinds();
+        ToLongFunction<String> count = name -> kinds.stream()
+                .filter(kind -> select(kind).instances.get(name).all() > 0)
+                .count();
+        long most = Math.max(1, instances.names().stream().mapToLong(count).max().orElse(0));
+        return instances.names().stream()
+                .filter(each -> count.applyAsLong(each) == most)
+                .toList();
     }
 
     /** Returns the last of some periods, which are oldest first. */
@@ -143,13 +227,20 @@ public record Period(
                         states.select(names),
                         Map.of(),
                         incomplete)
-                .withoutOperations();
+                .withoutOperations()
+                .withOthers(mapOthers(each -> each.limitTo(names)));
     }
 
     /** Returns the same work as if its operations were unknown. */
     public Period withoutOperations() {
         PackedTable<Work> unmatched = PackedTable.NO_WORK.with(Map.of(UNMATCHED, total));
-        return new Period(steps, exposure, total, unmatched, false, instances, states, newErrors, incomplete);
+        return new Period(steps, exposure, total, unmatched, false, instances, states, newErrors, incomplete)
+                .withOthers(mapOthers(Period::withoutOperations));
+    }
+
+    Period withOperations(Map<String, Work> known) {
+        return new Period(
+                steps, exposure, total, PackedTable.NO_WORK.with(known), true, instances, states, newErrors, incomplete);
     }
 
     long bytes() {
@@ -157,6 +248,7 @@ public record Period(
                 + operations.bytes()
                 + instances.bytes()
                 + states.bytes()
+                + others.values().stream().mapToLong(Period::bytes).sum()
                 + (long) ERROR_BYTES * newErrors.size();
     }
 }

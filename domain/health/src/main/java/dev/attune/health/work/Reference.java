@@ -1,5 +1,6 @@
 package dev.attune.health.work;
 
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -12,6 +13,7 @@ import java.util.function.UnaryOperator;
  * @param stepsPerReport 6 for an application that reports once a minute, as with OpenTelemetry's defaults
  * @param longHistory whether the application has been followed for an hour, which new errors need
  * @param steady whether each minute of the last hour had a request
+ * @param steadyOperations the operations of other work that had some in each minute of the last hour
  */
 public record Reference(
         long step,
@@ -20,9 +22,32 @@ public record Reference(
         double stepSeconds,
         int stepsPerReport,
         boolean longHistory,
-        boolean steady) {
+        boolean steady,
+        Set<String> steadyOperations) {
     private static final int STEPS_MIN = 12;
     private static final int SUCCESSES_MIN = 10;
+
+    /** Creates a reference without steady operations. */
+    public Reference(
+            long step,
+            Period usual,
+            Period latest,
+            double stepSeconds,
+            int stepsPerReport,
+            boolean longHistory,
+            boolean steady) {
+        this(step, usual, latest, stepSeconds, stepsPerReport, longHistory, steady, Set.of());
+    }
+
+    /** Returns the reference for one kind of work. */
+    public Reference select(WorkKind kind) {
+        return limitTo(each -> each.select(kind));
+    }
+
+    /** Returns whether any kind of work had enough successes to compare with. */
+    public boolean coversAnyKind() {
+        return usual.listKinds().stream().anyMatch(each -> select(each).covers(Period.ALL));
+    }
 
     public boolean isTooShort() {
         return usual.steps() < STEPS_MIN;
@@ -46,6 +71,6 @@ public record Reference(
     /** Returns the reference for a part of the application. */
     public Reference limitTo(UnaryOperator<Period> part) {
         return new Reference(
-                step, part.apply(usual), part.apply(latest), stepSeconds, stepsPerReport, longHistory, steady);
+                step, part.apply(usual), part.apply(latest), stepSeconds, stepsPerReport, longHistory, steady, steadyOperations);
     }
 }

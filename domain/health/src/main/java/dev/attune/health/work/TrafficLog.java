@@ -3,8 +3,10 @@ package dev.attune.health.work;
 import dev.attune.signals.series.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,15 +15,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The requests and error lines of one application, summed over its instances as they arrive. It always has the ten minutes before the present,
+ * The work and error lines of one application, summed over its instances as they arrive. It always has the ten minutes before the present,
  * and it retains single steps while a judge reads them. Unlike the series of instances, it outlasts a deployment. Not thread-safe.
  */
 public final class TrafficLog {
     /** The longest window of the rule. */
-    private static final int RECORDED_STEPS_MAX = 36;
+    static final int RECORDED_STEPS_MAX = 36;
 
     public static final int MINUTE_STEPS = 6;
     public static final int HOUR_STEPS = 360;
@@ -37,11 +40,12 @@ public final class TrafficLog {
     private static final int OUTAGE_FAILURES_MIN = 5;
     private static final double OUTAGE_RISE = 0.5;
     private static final int AFTERMATH_STEPS = 2;
-    private static final int POINTS = 100;
+    static final int POINTS = 100;
     private static final int GAP_STEPS_MAX = 9;
     private static final int GAPS_AVERAGED = 200;
     private static final int NEW_TEMPLATES_MAX = 20;
     private static final int OPEN_ROW_BYTES = 220;
+    private static final int FOLLOWED_MAX = 50;
     private static final int POINT_BYTES = 44;
     private static final int NAME_BYTES = 48;
 
@@ -55,6 +59,9 @@ public final class TrafficLog {
     private final Deque<Point> points = new ArrayDeque<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final NavigableSet<Long> outageSteps = new TreeSet<>();
+    private final Map<WorkKind, KindLog> kinds = new EnumMap<>(WorkKind.class);
+    // Until which step the operations of an instance's other work are recorded.
+    private final Map<String, Long> followedUntil = new TreeMap<>();
 
     private final SortedMap<String, Work> routes = new TreeMap<>();
     private final SortedMap<String, Work> instances = new TreeMap<>();
@@ -70,6 +77,7 @@ public final class TrafficLog {
     private long lastEmptyMinuteStep;
     private long recordedUntilStep;
     private long ignoredUntilStep;
+    private boolean hasLog;
     private double gapSteps;
     private double gaps;
     private boolean recordsRoutes = true;
@@ -85,7 +93,17 @@ public final class TrafficLog {
      * @param other the redirected, rejected and abandoned requests
      * @param meanSeconds NaN without a successful request
      */
-    public record Point(long step, float succeeded, float failed, float other, float meanSeconds, int errorLines) {}
+    public record Point(long step, float succeeded, float failed, float other, float meanSeconds, int errorLines) {
+        static Point of(long step, Work total, int errorLines) {
+            return new Point(
+                    step,
+                    (float) total.done(),
+                    (float) total.errors(),
+                    (float) (total.all() - total.done() - total.errors()),
+                    (float) total.meanSeconds(),
+                    errorLines);
+        }
+    }
 
     /** Starts an empty log at a step. */
     public TrafficLog(Steps resolution, long step) {
@@ -109,6 +127,21 @@ public final class TrafficLog {
         total = total.plus(work);
         if (instances.computeIfPresent(instance, (same, before) -> before.plus(work)) != null) measureGap(instance);
         addOperation(operation, work);
+    }
+
+    /** Adds work of any kind to the present step. */
+    public void add(WorkKind kind, String instance, String operation, Work work) {
+        if (kind == WorkKind.REQUESTS) {
+            add(instance, operation, work);
+            return;
+        }
+        noteReport(instance);
+        if (instances.containsKey(instance)) measureGap(instance);
+        openKind(kind).add(step, instance, operation, work, followedUntil.containsKey(instance));
+    }
+
+    private KindLog openKind(WorkKind kind) {
+        return kinds.computeIfAbsent(kind, absent -> new KindLog());
     }
 
     /** Adds work only to its operation. */
@@ -136,6 +169,7 @@ public final class TrafficLog {
     /** Adds a log line of the level ERROR to the present step. */
     public void addError(String template) {
         errorLines++;
+        noteLog();
         boolean isRecent = errors.add(template, step) > step - HOUR_STEPS;
         if (isRecent && (newErrors.size() < NEW_TEMPLATES_MAX || newErrors.containsKey(template)))
             newErrors.merge(template, 1, Integer::sum);
@@ -144,6 +178,21 @@ public final class TrafficLog {
     /** Notes that a limit has cost some requests of the present step. */
     public void noteLoss() {
         incomplete = true;
+    }
+
+    /** Notes that a limit has cost some other work of the present step. */
+    void noteLoss(WorkKind kind) {
+        openKind(kind).noteLoss();
+    }
+
+    /** Notes that the application sends its log, even if that has no lines. */
+    public void noteLog() {
+        hasLog = true;
+    }
+
+    /** Returns whether a new error would be seen. */
+    public boolean hasLog() {
+        return hasLog;
     }
 
     /** Sets whether there is memory for single routes. */
@@ -166,10 +215,14 @@ public final class TrafficLog {
         if (firstStep <= step) for (int i = 0; step < present && i < POINTS; i++) finishStep();
         step = present;
         lastReports.values().removeIf(each -> each < step - GAP_STEPS_MAX);
+        followedUntil.values().removeIf(each -> each < step);
         measure();
     }
 
     private void finishStep() {
+        Map<WorkKind, Period> others = new EnumMap<>(WorkKind.class);
+        kinds.forEach((kind, each) ->
+                others.put(kind, each.finishStep(step, instances.keySet(), countStepsPerReport(), errorLines)));
         Period finished = new Period(
                 1,
                 instances.size(),
@@ -180,16 +233,10 @@ public final class TrafficLog {
                 PackedTable.NO_STATES.with(states),
                 newErrors.isEmpty() ? Map.of() : new TreeMap<>(newErrors),
                 incomplete);
-        steps.add(lacksRoutes ? finished.withoutOperations() : finished);
-        points.addLast(new Point(
-                step,
-                (float) total.done(),
-                (float) total.errors(),
-                (float) (total.all() - total.done() - total.errors()),
-                (float) total.meanSeconds(),
-                errorLines));
+        steps.add((lacksRoutes ? finished.withoutOperations() : finished).withOthers(others));
+        points.addLast(Point.of(step, total, errorLines));
         if (points.size() > POINTS) points.removeFirst();
-        if (isOutage(total)) outageSteps.add(step);
+        if (isOutage(WorkKind.REQUESTS, total)) outageSteps.add(step);
         outageSteps.headSet(step - SINGLE_STEPS - AFTERMATH_STEPS).clear();
         if (total.all() > 0) lastRequestStep = step;
         else if (step - lastRequestStep >= MINUTE_STEPS - 1 + countStepsPerReport()) lastEmptyMinuteStep = step;
@@ -215,11 +262,21 @@ public final class TrafficLog {
 
     private void addToBlock(long number, Period period) {
         if (!isUsual(number)) return;
+        Period usual = withoutOutages(period);
         boolean isFull =
                 blocks.isEmpty() || blocks.get(blocks.size() - 1).period.steps() == BLOCK_STEPS;
         Period before = isFull ? Period.NONE : blocks.remove(blocks.size() - 1).period;
-        blocks.add(new Block(number, sum(List.of(before, period))));
+        blocks.add(new Block(number, sum(List.of(before, usual))));
         if (blocks.size() > BLOCKS) blocks.remove(0);
+    }
+
+    /** An outage of other work costs the requests no reference. */
+    private Period withoutOutages(Period period) {
+        Map<WorkKind, Period> well = new EnumMap<>(WorkKind.class);
+        period.others().forEach((kind, each) -> {
+            if (!isOutage(kind, each.total())) well.put(kind, each);
+        });
+        return period.withOthers(well);
     }
 
     private boolean isUsual(long number) {
@@ -229,9 +286,9 @@ public final class TrafficLog {
     }
 
     /** An outage in the reference would hide the next harm. A write during one is compared with its latest steps instead. */
-    private boolean isOutage(Work now) {
+    private boolean isOutage(WorkKind kind, Work now) {
         if (now.errors() < OUTAGE_FAILURES_MIN || blocks.isEmpty()) return false;
-        Work usual = Period.total(blocks.stream().map(Block::period).toList(), Period::total);
+        Work usual = Period.total(blocks.stream().map(Block::period).toList(), each -> each.select(kind).total());
         return now.errors() / now.all() >= usual.errors() / usual.all() + OUTAGE_RISE;
     }
 
@@ -279,6 +336,29 @@ public final class TrafficLog {
         return select(step - SINGLE_STEPS, step);
     }
 
+    /** Returns the instances that had the most kinds of work in the last 90 seconds; none if no instance had any. */
+    public List<String> listWorking() {
+        return Period.sum(readRecent()).listWorking();
+    }
+
+    /**
+     * Like {@link #readSince}, but returns one kind of other work of some instances. The steps after the first call have their operations.
+     */
+    public List<Period> follow(WorkKind kind, Collection<String> names, long first) {
+        for (String each : names)
+            if (followedUntil.size() < FOLLOWED_MAX || followedUntil.containsKey(each))
+                followedUntil.put(each, step + SINGLE_STEPS);
+        KindLog log = kinds.get(kind);
+        List<Period> all = readSince(first);
+        List<Period> own = new ArrayList<>();
+        for (Period each : all) {
+            long number = step - all.size() + own.size();
+            Period limited = each.select(kind).limitTo(names);
+            own.add(limited.withOperations(log == null ? Map.of() : log.readOperations(number, names)));
+        }
+        return own;
+    }
+
     private List<Period> select(long first, long end) {
         long oldest = step - steps.size();
         long from = Math.max(first, oldest);
@@ -290,7 +370,7 @@ public final class TrafficLog {
     public Reference readReference(long end) {
         List<Period> parts = new ArrayList<>(blocks.stream().map(Block::period).toList());
         for (long each = step - SINGLE_STEPS; each < end; each++)
-            if (isUsual(each)) parts.addAll(select(each, each + 1));
+            if (isUsual(each)) select(each, each + 1).forEach(one -> parts.add(withoutOutages(one)));
         int stepsPerReport = countStepsPerReport();
         return new Reference(
                 end,
@@ -299,7 +379,10 @@ public final class TrafficLog {
                 resolution.millis() / 1_000.0,
                 stepsPerReport,
                 firstStep <= end - HOUR_STEPS,
-                firstStep <= end - HOUR_STEPS && lastEmptyMinuteStep <= end - HOUR_STEPS);
+                firstStep <= end - HOUR_STEPS && lastEmptyMinuteStep <= end - HOUR_STEPS,
+                kinds.values().stream()
+                        .flatMap(each -> each.listSteadySince(end - HOUR_STEPS))
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Keeps the time from a step until now out of later references, because the application was harmed in it. */
@@ -313,9 +396,16 @@ public final class TrafficLog {
         return List.copyOf(points);
     }
 
+    /** Like {@link #listPoints()}, for one kind of work. */
+    public List<Point> listPoints(WorkKind kind) {
+        KindLog log = kinds.get(kind);
+        return log == null ? listPoints() : log.listPoints();
+    }
+
     private void measure() {
         Set<String> names = Collections.newSetFromMap(new IdentityHashMap<>());
-        closedBytes = (long) POINT_BYTES * points.size();
+        closedBytes = (long) POINT_BYTES * points.size()
+                + kinds.values().stream().mapToLong(KindLog::bytes).sum();
         for (Period each : Stream.concat(steps.stream(), blocks.stream().map(Block::period))
                 .toList()) {
             closedBytes += each.bytes();

@@ -3,6 +3,7 @@ package dev.attune.services.bake;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.health.bake.Harm;
 import dev.attune.health.work.Symptom;
+import dev.attune.health.work.WorkKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the nearest symptom that this version knows, with figures of the same meaning
  * @param symptom null if it is {@code kind}
+ * @param work null for requests
  */
 record StoredHarm(
         Symptom kind,
@@ -20,7 +22,8 @@ record StoredHarm(
         double before,
         double after,
         long count,
-        boolean sure) {
+        boolean sure,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkKind work) {
 
     static StoredHarm of(Harm harm) {
         Symptom kind =
@@ -37,10 +40,11 @@ record StoredHarm(
                 harm.before(),
                 harm.after(),
                 harm.count(),
-                harm.sure());
+                harm.sure(),
+                harm.kind() == WorkKind.REQUESTS ? null : harm.kind());
     }
 
     Harm toHarm() {
-        return new Harm(symptom == null ? kind : symptom, subject, instances, before, after, count, sure);
+        return new Harm(symptom == null ? kind : symptom, subject, instances, before, after, count, sure, work == null ? WorkKind.REQUESTS : work);
     }
 }
